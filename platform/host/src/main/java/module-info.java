@@ -2,7 +2,7 @@
 module org.quorate.host {
     requires transitive org.quorate.base;
     requires transitive org.quorate.config;
-    requires org.quorate.posix;
+    requires transitive org.quorate.posix;
     requires static transitive org.jspecify;
 
     exports org.quorate.host;

@@ -14,6 +14,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -44,6 +45,11 @@ import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.history.ClusterTimeline;
+import org.quorate.diagnosis.preflight.Failover;
+import org.quorate.diagnosis.preflight.NodeLoss;
+import org.quorate.diagnosis.preflight.Obstacle;
+import org.quorate.diagnosis.preflight.Preflight;
+import org.quorate.diagnosis.preflight.PreflightJson;
 import org.quorate.management.firewall.FirewallDialect;
 import org.quorate.management.rolling.state.RollingPlan;
 import org.quorate.management.rolling.state.RollingState;
@@ -72,6 +78,7 @@ final class PublishedJsonTest {
         addWhatNeedsMoreThanADaemon();
         addWhatNeedsASickCluster();
         addAlerts();
+        addAPreflight();
 
         try (Stream<Path> schemas = Files.list(Path.of("../../docs/reference/schema"))) {
             assertThat(schemas.map(file -> file.getFileName().toString().replace(".json", "")))
@@ -148,6 +155,15 @@ final class PublishedJsonTest {
                 "--json",
                 "--database",
                 InProcessPmxcfs.database(directory).toString());
+    }
+
+    private void addAPreflight() throws IOException {
+        List<Obstacle> obstacles = List.of(new Obstacle(Obstacle.Kind.START, "b", "on b, the user web does not exist"));
+        NodeLoss loss = new NodeLoss(
+                "a", OptionalInt.of(20), obstacles, List.of(new Failover("vm:100", "b", 0, obstacles, obstacles)));
+        add(PreflightJson.of(Optional.of(new Preflight(List.of(loss), obstacles)))
+                .toString());
+        add(PreflightJson.of(Optional.empty()).toString());
     }
 
     private void askTheHaManager(Path mount) throws IOException {

@@ -73,6 +73,8 @@ abstract class HaWorkloadTestBase extends HaLeaseTestBase {
         awaitStarted(resources(), List.of(two));
         databases().forEach(name -> nodes().forEach(node -> setUp(node, "database_client " + name)));
         awaitAtHome();
+        // Every step shows that these services can fail over, so any obstacle is a false alarm.
+        one.await("ha-manager preflight");
     }
 
     /** Puts the scripts where the machines and {@link #setUp} find them. */

@@ -3,6 +3,7 @@ package org.quorate.ha.plan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -26,7 +27,9 @@ import org.quorate.ha.status.LrmState;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
+import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.store.ConfigurationReader;
 import org.quorate.ha.store.PveStore;
 
@@ -62,8 +65,8 @@ public final class Forecast {
         Function<String, Optional<String>> stable = path -> snapshot.computeIfAbsent(path, readFile);
         SortedMap<String, ServiceEntry> now =
                 ManagerStatusJson.parse(stable.apply(PveStore.MANAGER_STATUS).orElse("")).services;
-        SortedMap<String, ServiceEntry> without = outcome(stable, Map.of(), view);
-        SortedMap<String, ServiceEntry> with = outcome(stable, changedFiles, view);
+        SortedMap<String, ServiceEntry> without = outcome(stable, Map.of(), view, ROUNDS);
+        SortedMap<String, ServiceEntry> with = outcome(stable, changedFiles, view, ROUNDS);
         SortedSet<String> sids = new TreeSet<>(without.keySet());
         sids.addAll(with.keySet());
         return sids.stream()
@@ -71,6 +74,42 @@ public final class Forecast {
                         || !state(with, sid).equals(state(without, sid)))
                 .map(sid -> new Change(sid, node(now, sid), node(with, sid), state(now, sid), state(with, sid)))
                 .toList();
+    }
+
+    /**
+     * Returns the node on which each service would be started once this node has been lost and fenced. A service that
+     * would stay down is left out. Whether the node can be fenced, and quorum kept, is not examined.
+     *
+     * @param readFile reads a file of the cluster, and gives the same answer each time
+     * @throws HaException if a file cannot be read or is damaged
+     */
+    public static Map<String, String> afterLossOf(
+            String lost, Function<String, Optional<String>> readFile, FixedClusterView view) {
+        ManagerStatus status =
+                ManagerStatusJson.parse(readFile.apply(PveStore.MANAGER_STATUS).orElse(""));
+        FixedClusterView rest = view.without(lost).orElse(null);
+        if (rest == null || status.disarm != null) {
+            return Map.of();
+        }
+        status.nodes.put(lost, NodeState.UNKNOWN);
+        Map<String, ServiceEntry> affected = status.servicesOn(lost);
+        // The master does not fence a node for the services in these states.
+        affected.values().removeIf(entry -> entry.state == ServiceState.ERROR || entry.state == ServiceState.FREEZE);
+        for (ServiceEntry entry : affected.values()) {
+            entry.state = ServiceState.RECOVERY;
+            entry.clearParameters();
+        }
+        // One round recovers all services, and orders the moves that the rules then demand.
+        Map<String, String> targets = new TreeMap<>();
+        outcome(readFile, Map.of(PveStore.MANAGER_STATUS, ManagerStatusJson.format(status)), rest, 1)
+                .forEach((sid, entry) -> {
+                    if (affected.containsKey(sid)
+                            && !entry.node.equals(lost)
+                            && (entry.state == ServiceState.STARTED || entry.state.isMove())) {
+                        targets.put(sid, Objects.requireNonNullElse(entry.target, entry.node));
+                    }
+                });
+        return targets;
     }
 
     private static String node(Map<String, ServiceEntry> services, String sid) {
@@ -84,7 +123,10 @@ public final class Forecast {
     }
 
     private static SortedMap<String, ServiceEntry> outcome(
-            Function<String, Optional<String>> readFile, Map<String, String> changedFiles, ClusterView view) {
+            Function<String, Optional<String>> readFile,
+            Map<String, String> changedFiles,
+            ClusterView view,
+            int rounds) {
         ClusterCopy copy = new ClusterCopy(readFile, view);
         changedFiles.forEach(copy::write);
         for (String path : List.of(DatacenterConfig.PATH, ConfigurationReader.lastGoodPath(DatacenterConfig.PATH))) {
@@ -99,7 +141,7 @@ public final class Forecast {
                 new HaEnvironment(HaPolicy.SAFE, copy, store, copy, copy, copy, copy, RandomSource.seeded(0)));
         Set<String> silent = silentNodes(store, view);
         silent.forEach(node -> store.writeLrmStatus(node, SILENT));
-        for (int round = 0; round < ROUNDS; round++) {
+        for (int round = 0; round < rounds; round++) {
             master.round();
             ManagerStatus status = store.readManagerStatus();
             view.members().forEach((node, present) -> {

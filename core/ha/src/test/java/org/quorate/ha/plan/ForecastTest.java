@@ -7,8 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.fake.FakeCluster;
+import org.quorate.ha.fake.FakeNode;
 import org.quorate.ha.store.PveStore;
 
 class ForecastTest {
@@ -41,6 +44,37 @@ class ForecastTest {
         assertThat(changes)
                 .allSatisfy(
                         change -> assertThat(cluster.runningOn(change.sid())).containsExactly(change.toNode()));
+    }
+
+    private Map<String, String> afterLossOf(String lost) {
+        FakeNode view = cluster.node("n1");
+        return Forecast.afterLossOf(
+                lost, cluster::read, new FixedClusterView("n1", view.members(), view.guestHomes(), view::loadFigures));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n2"})
+    void predictsWhatAPowerLossThenDoes(String lost) {
+        cluster.add("vm:103", lost);
+        cluster.add("vm:104", lost);
+        cluster.run(40);
+        Map<String, String> targets = afterLossOf(lost);
+        assertThat(targets).containsOnlyKeys(cluster.status().servicesOn(lost).keySet());
+
+        cluster.node(lost).powerOff();
+        cluster.run(320);
+        targets.forEach(
+                (sid, target) -> assertThat(cluster.runningOn(sid)).as(sid).containsExactly(target));
+    }
+
+    @Test
+    void aStrictRuleAndMaintenanceLeaveNoTarget() {
+        cluster.write(
+                SectionFormat.RULES.path(), "node-affinity: two\n\tnodes n1,n3\n\tresources vm:102\n\tstrict 1\n");
+        assertThat(afterLossOf("n1")).isEqualTo(Map.of("vm:102", "n3"));
+        cluster.store().queueCommand("enable-node-maintenance n3");
+        cluster.run(40);
+        assertThat(afterLossOf("n1")).isEmpty();
     }
 
     @Test

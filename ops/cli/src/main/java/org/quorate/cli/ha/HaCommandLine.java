@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.ha.spi.LoadFigures;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -29,7 +30,14 @@ public final class HaCommandLine {
         Node open() throws IOException;
     }
 
+    /** Queries all nodes, as the doctor does. This needs neither root nor quorum. */
+    @FunctionalInterface
+    interface FactsSource {
+        ClusterFacts collect(long timeoutSeconds) throws OperationException;
+    }
+
     private final Connection connection;
+    private final FactsSource facts;
     private final OperatorConsole console;
     private final boolean isInteractive;
 
@@ -38,8 +46,9 @@ public final class HaCommandLine {
      *
      * @param isInteractive whether a person is at a terminal, who can be asked questions and be given hints that Proxmox does not print
      */
-    public HaCommandLine(Connection connection, OperatorConsole console, boolean isInteractive) {
+    HaCommandLine(Connection connection, FactsSource facts, OperatorConsole console, boolean isInteractive) {
         this.connection = connection;
+        this.facts = facts;
         this.console = console;
         this.isInteractive = isInteractive;
     }
@@ -65,6 +74,9 @@ public final class HaCommandLine {
             return FAILED;
         }
         try {
+            if (verb == HaSubcommand.PREFLIGHT) {
+                return new PreflightCommand(facts, console).run(call.presentation());
+            }
             Node node = connection.open();
             HaOperations operations = new HaOperations(node.host(), console);
             if (call.request().isChange()) {

@@ -52,12 +52,13 @@ public final class HaHelp {
     /** Returns what a command does, and the meaning of its options. */
     static String of(HaSubcommand verb) {
         Map<String, String> texts = texts();
+        String topic =
+                texts.containsKey(verb.words()) ? verb.words() : verb.request().name();
         StringBuilder help = new StringBuilder("USAGE: " + verb.synopsis().strip() + "\n\n");
-        help.append(Objects.requireNonNull(texts.get(verb.request().name()), verb.words())
-                        .indent(2))
+        help.append(Objects.requireNonNull(texts.get(topic), verb.words()).indent(2))
                 .append('\n');
         for (String option : verb.options()) {
-            String text = texts.getOrDefault(verb.request().name() + " --" + option, texts.get("--" + option));
+            String text = texts.getOrDefault(topic + " --" + option, texts.get("--" + option));
             help.append("  --")
                     .append(option)
                     .append('\n')
@@ -125,7 +126,7 @@ public final class HaHelp {
     }
 
     /**
-     * Reads help.txt, and adds the declared properties of resources. A line in brackets lists the operations and options that the text
+     * Reads help.txt, and adds the declared properties of resources. A line in brackets lists the operations, commands and options that the text
      * below it describes.
      */
     private static Map<String, String> texts() {

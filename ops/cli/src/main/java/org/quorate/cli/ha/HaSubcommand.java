@@ -8,6 +8,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.cli.command.ProxmoxSyntax;
+import org.quorate.cli.selection.PatienceOption;
+import org.quorate.diagnosis.probe.Patience;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ParameterFormat;
@@ -50,6 +52,7 @@ public enum HaSubcommand implements ProxmoxSyntax.Command {
     FENCE_DEVICE_SET("fence-device set", "<node> [OPTIONS]", HaRequest.SET_FENCE_DEVICE),
     FENCE_TEST("fence-test", "<node> [OPTIONS]", HaRequest.TEST_FENCE_DEVICE),
     OPTIONS("options", " [OPTIONS]", HaRequest.SET_OPTIONS),
+    PREFLIGHT("preflight", "[<node>] [OPTIONS]", HaRequest.STATUS),
     RESTART("restart", "<sid> [OPTIONS]", HaRequest.RESTART),
     SHUTDOWN("shutdown", " [OPTIONS]", HaRequest.SHUTDOWN);
 
@@ -98,8 +101,8 @@ public enum HaSubcommand implements ProxmoxSyntax.Command {
 
     private List<String> positional() {
         return Stream.of(arguments.split(" "))
-                .takeWhile(word -> word.startsWith("<"))
-                .map(word -> word.substring(1, word.length() - 1))
+                .takeWhile(word -> word.matches("\\[?<.*"))
+                .map(word -> word.replaceAll("[\\[<>\\]]", ""))
                 .toList();
     }
 
@@ -121,6 +124,11 @@ public enum HaSubcommand implements ProxmoxSyntax.Command {
                     MAINTENANCE_ENABLE,
                     MAINTENANCE_DISABLE ->
                 common.flag("wait").optional("wait-timeout", ParameterFormat.integer(1, ChangeWait.MAX_SECONDS));
+            case PREFLIGHT ->
+                common.optional("node", ParameterFormat.TEXT)
+                        .optional(
+                                "timeout",
+                                ParameterFormat.integer(PatienceOption.MIN_SECONDS, Patience.MAX_LIMIT.toSeconds()));
             case STATUS -> common.flag("verbose");
             case CONFIRM_OFF, SHUTDOWN -> common.flag("yes");
             case RULES_CONFIG, RULES_LIST ->
@@ -156,17 +164,21 @@ public enum HaSubcommand implements ProxmoxSyntax.Command {
         ProxmoxSyntax.Arguments given = new ProxmoxSyntax(
                         options(), formats(), OWN_OPTIONS, name -> !OWN_FLAGS.contains(name))
                 .read(this, line, operator);
-        if (given.plain().size() != positional().size()) {
+        int required = positional().size() - (arguments.contains("[<") ? 1 : 0);
+        if (given.plain().size() < required
+                || given.plain().size() > positional().size()) {
             throw new OperationException(
                     OperationException.Kind.PARAMETER,
                     given.plain().size() < positional().size() ? "not enough arguments" : "too many arguments");
         }
         Map<String, String> parameters = new TreeMap<>();
         Map<String, String> shown = new TreeMap<>();
-        positional().forEach(name -> parameters.put(name, given.plain().removeFirst()));
-        given.values()
-                .forEach((name, value) ->
-                        (presentation().formats().containsKey(name) ? shown : parameters).put(name, value));
+        Map<String, String> values = new TreeMap<>(given.values());
+        positional()
+                .subList(0, given.plain().size())
+                .forEach(name -> values.put(name, given.plain().removeFirst()));
+        values.forEach(
+                (name, value) -> (presentation().formats().containsKey(name) ? shown : parameters).put(name, value));
         // The route takes any type as a filter, but on a command line an unknown one is a typing error.
         ValidatedParameters _ = this == CONFIG
                 ? request.schema().optional("type", HaRequest.RESOURCE_TYPE).check(parameters)

@@ -10,12 +10,15 @@ import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.WatchOption;
 import org.quorate.cli.playground.LocalClusterDaemon;
 import org.quorate.cli.pvecm.TerminalConsole;
+import org.quorate.cli.selection.DiagnosisTargetOptions;
 import org.quorate.cli.selection.HostClusterDetector;
 import org.quorate.cli.selection.LocalClusterOption;
+import org.quorate.cli.selection.PatienceOption;
 import org.quorate.client.Cluster;
 import org.quorate.client.ClusterException;
 import org.quorate.client.ConnectOptions;
 import org.quorate.client.ReconnectPolicy;
+import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.ha.daemons.linux.ForecastLoads;
 import org.quorate.ha.spi.LoadFigures;
 import org.quorate.ha.spi.Machine;
@@ -31,6 +34,7 @@ import org.quorate.posix.process.UnixAccounts;
 public final class HaTarget {
     private final LocalClusterOption local = new LocalClusterOption();
     private @Nullable Integer node;
+    private @Nullable DiagnosisTargetOptions diagnosis;
 
     private HaTarget() {}
 
@@ -40,7 +44,11 @@ public final class HaTarget {
         TerminalConsole console = new TerminalConsole(false);
         try {
             List<String> command = target.takeOptions(line);
-            return new HaCommandLine(target::open, console, WatchOption.isTerminal(0) && WatchOption.isTerminal(2))
+            return new HaCommandLine(
+                            target::open,
+                            target::collect,
+                            console,
+                            WatchOption.isTerminal(0) && WatchOption.isTerminal(2))
                     .run(command);
         } catch (OperationException e) {
             console.warn(e.text());
@@ -68,6 +76,21 @@ public final class HaTarget {
             }
         }
         return rest;
+    }
+
+    private ClusterFacts collect(long timeoutSeconds) throws OperationException {
+        if (diagnosis == null) {
+            diagnosis = new DiagnosisTargetOptions(local, node);
+        }
+        try {
+            return diagnosis
+                    .survey()
+                    .take(
+                            diagnosis.nextBudget(),
+                            PatienceOption.of(timeoutSeconds).begin());
+        } catch (CommandFailure failure) {
+            throw new OperationException(String.valueOf(failure.getMessage()));
+        }
     }
 
     private HaCommandLine.Node open() throws IOException {

@@ -48,12 +48,22 @@ public final class DiagnosisTargetOptions {
     private @Nullable Path conf;
 
     @Mixin
-    private final LocalClusterOption local = new LocalClusterOption();
+    private final LocalClusterOption local;
 
     private final SortedMap<Long, NodeFactsCollector> gatherers = new TreeMap<>();
     private @Nullable NodeFactsCollector own;
     private long ownId;
     private boolean hasAsked;
+
+    public DiagnosisTargetOptions() {
+        this(new LocalClusterOption(), null);
+    }
+
+    /** Selects a cluster for a command that parses its options itself. */
+    public DiagnosisTargetOptions(LocalClusterOption local, @Nullable Integer node) {
+        this.local = local;
+        this.node = node;
+    }
 
     /** Returns the value of {@code --node} for a caller that gives it another meaning. It then no longer selects a local cluster. */
     public @Nullable Integer takeNode() {

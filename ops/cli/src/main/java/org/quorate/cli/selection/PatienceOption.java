@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 
 /** The {@code --timeout} option of the commands that collect facts, and their progress on standard error. */
 public final class PatienceOption {
-    private static final int MIN_SECONDS = 5;
+    public static final int MIN_SECONDS = 5;
 
     /** A collection on idle machines is over by then, and prints nothing. */
     private static final int PROGRESS_SECONDS = 6;
@@ -25,6 +25,13 @@ public final class PatienceOption {
                     "How long to wait for overloaded machines, from 5 to 600 s (default 120)."
                             + " What is missing by then is reported as unknown. A node that is down or hangs is not waited for.")
     private long seconds = Patience.DEFAULT_LIMIT.toSeconds();
+
+    /** Returns the option with this value, for a command that parses its options itself. */
+    public static PatienceOption of(long seconds) {
+        PatienceOption option = new PatienceOption();
+        option.seconds = seconds;
+        return option;
+    }
 
     /** Returns the patience for a collection that begins now. */
     public Patience begin() throws CommandFailure {

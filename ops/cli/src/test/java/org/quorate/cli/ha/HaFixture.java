@@ -17,7 +17,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.spi.LoadFigures;
 import org.quorate.ha.status.Custody;
@@ -40,6 +42,11 @@ import org.quorate.management.spi.PmxcfsControl;
 
 /** Runs ha-manager on node1 of three, with a directory as /etc/pve. The guests and the time are those of the recording. */
 public final class HaFixture {
+    /** Supplies the answers of the nodes to {@code preflight}. */
+    Supplier<ClusterFacts> facts = () -> {
+        throw new AssertionError("only preflight may query the nodes");
+    };
+
     static final long NOW = 1_798_265_044;
     static final String WEB = "systemd:web.service";
     static final String DB = "systemd:db.service";
@@ -166,7 +173,11 @@ public final class HaFixture {
                 .results()
                 .map(word -> Objects.requireNonNullElse(word.group(1), word.group()))
                 .toList();
-        int status = new HaCommandLine(() -> new HaCommandLine.Node(host(), _ -> LoadFigures.NONE), console, isTerminal)
+        int status = new HaCommandLine(
+                        () -> new HaCommandLine.Node(host(), _ -> LoadFigures.NONE),
+                        _ -> facts.get(),
+                        console,
+                        isTerminal)
                 .run(words);
         return new Result(out.toString(), err.toString(), status);
     }

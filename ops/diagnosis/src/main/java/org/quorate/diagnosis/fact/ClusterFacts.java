@@ -152,14 +152,18 @@ public record ClusterFacts(
                         .isPresent();
     }
 
-    /** Returns whether a node that is known to be running has missed the deadline. A second query finds its service warmed up. */
+    /**
+     * Returns whether a node that is known to be running, or its HA preflight, has missed the deadline. A second query
+     * finds its service warmed up.
+     */
     public boolean hasLateAnswer() {
-        return answers.stream()
-                .anyMatch(answer -> answer.facts() == null
-                        && answer.failure().contains(NodeFacts.LATE)
-                        && (isIn(answer.id())
-                                || own.facts().echoes().stream()
-                                        .anyMatch(ping -> ping.node() == answer.id() && ping.answered() > 0)));
+        return nodes().stream().anyMatch(node -> PreflightFacts.arePendingOn(node.facts()))
+                || answers.stream()
+                        .anyMatch(answer -> answer.facts() == null
+                                && answer.failure().contains(NodeFacts.LATE)
+                                && (isIn(answer.id())
+                                        || own.facts().echoes().stream()
+                                                .anyMatch(ping -> ping.node() == answer.id() && ping.answered() > 0)));
     }
 
     /** Returns the host of qnetd according to the local corosync.conf, or an empty string. */

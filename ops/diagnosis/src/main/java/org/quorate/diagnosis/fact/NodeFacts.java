@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param network {@code null} for a local cluster, and from an older release; the same holds for {@code services} and
  *     {@code identity}
  * @param qnetd {@code null} on a machine that is no qnetd server
- * @param preflight {@code null} without HA services, and from an older release
+ * @param preflight {@code null} without HA services or quorum, and from an older release
  * @param acknowledged the warnings that were acknowledged on this node
  * @param unknown what could not be determined, with the reason. The keys must not change: nodes of other
  *     releases match them, and they are the values of a metric label.

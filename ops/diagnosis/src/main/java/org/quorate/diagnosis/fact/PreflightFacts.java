@@ -2,7 +2,6 @@ package org.quorate.diagnosis.fact;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * What one node contributes to the forecast of failovers. It covers the services whose requested state is
@@ -11,8 +10,31 @@ import java.util.Optional;
  * @param placements where the manager would recover each service, according to this node's copy of the HA files
  * @param services what this node has and lacks for each service that it runs or may have to run
  * @param listeners the ports that are in use here
+ * @param superseded whether these are the previous results, up to three minutes old, because new ones are not ready
  */
-public record PreflightFacts(List<Placement> placements, List<Service> services, List<Port> listeners) {
+public record PreflightFacts(
+        List<Placement> placements, List<Service> services, List<Port> listeners, boolean superseded) {
+    /** Creates the result of a pass that has just ended. */
+    public PreflightFacts(List<Placement> placements, List<Service> services, List<Port> listeners) {
+        this(placements, services, listeners, false);
+    }
+
+    /** Returns whether a node was still inspecting its services when it answered, so that asking again is worthwhile. */
+    public static boolean arePendingOn(NodeFacts node) {
+        PreflightFacts facts = node.preflight();
+        return facts != null
+                ? facts.superseded
+                : NodeFacts.LATE.equals(node.unknown().get(NodeFacts.PREFLIGHT));
+    }
+
+    /** Returns whether a node has no such facts only because its release does not collect them. */
+    public static boolean areUnsupportedBy(NodeFacts node) {
+        return node.preflight() == null
+                && node.isTreeWritable()
+                && node.haState().isPresent()
+                && !node.unknown().containsKey(NodeFacts.PREFLIGHT);
+    }
+
     /**
      * Where a service goes if its node is lost.
      *
@@ -27,7 +49,7 @@ public record PreflightFacts(List<Placement> placements, List<Service> services,
      * @param problems what would make its start fail, as clauses
      * @param untested the tests that apply but have no result, as clauses
      * @param paths the paths that its definition names, which are compared with those on its present node
-     * @param units on its present node the parts of its unit, and elsewhere all units that it would start
+     * @param components the units and Docker images that it uses here, or would use
      * @param userIds the ids of the users who own its data on shared storage, by name
      * @param ports the ports on which it listens, or is configured to
      * @param memoryKib the memory that it uses, or is configured to; 0 if that is not known
@@ -39,7 +61,7 @@ public record PreflightFacts(List<Placement> placements, List<Service> services,
             List<String> problems,
             List<String> untested,
             List<PathState> paths,
-            List<String> units,
+            List<String> components,
             Map<String, String> userIds,
             List<Port> ports,
             long memoryKib,
@@ -79,9 +101,5 @@ public record PreflightFacts(List<Placement> placements, List<Service> services,
             return List.of("*", other.address, other.address.contains(":") ? "::" : "0.0.0.0")
                     .contains(address);
         }
-    }
-
-    public Optional<Service> service(String id) {
-        return services.stream().filter(each -> each.id().equals(id)).findFirst();
     }
 }

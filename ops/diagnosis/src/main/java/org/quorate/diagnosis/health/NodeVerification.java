@@ -36,7 +36,8 @@ public final class NodeVerification {
             NodeFacts.HA_FILES,
             NodeFacts.HA_UNITS,
             NodeFacts.HA_SERVICES,
-            NodeFacts.HA_STORAGE);
+            NodeFacts.HA_STORAGE,
+            NodeFacts.PREFLIGHT);
 
     private final ClusterFacts cluster;
     private final RespondingNode node;

@@ -6,9 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.diagnosis.fact.ClusterFacts;
+import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.HaServiceDetails;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
@@ -19,15 +20,17 @@ import org.quorate.ha.ServiceIds;
  * shown that the cause is gone. Here it stands until the service has started there, or the operator has cleaned up.
  */
 final class EarlierFailures {
+    private static final long SAME_FAILURE_MS = 60_000;
+
     private record Dated(long atMs, HaFacts.Event event) {}
 
-    private final ClusterFacts cluster;
+    private final HaOverview ha;
     private final Map<String, List<Dated>> byService = new HashMap<>();
 
-    EarlierFailures(ClusterFacts cluster) {
-        this.cluster = cluster;
-        for (RespondingNode node : cluster.nodes()) {
-            long skewMs = cluster.answer(node.id()).orElseThrow().skewMs();
+    EarlierFailures(HaOverview ha) {
+        this.ha = ha;
+        for (RespondingNode node : ha.cluster().nodes()) {
+            long skewMs = ha.cluster().answer(node.id()).orElseThrow().skewMs();
             node.facts()
                     .haEvents()
                     .forEach(event -> byService
@@ -57,8 +60,24 @@ final class EarlierFailures {
                 .filter(each -> decides(each.event(), node))
                 .max(Comparator.comparingLong(Dated::atMs))
                 .filter(last -> last.event().kind().equals(HaFacts.Event.SERVICE_GIVEN_UP))
-                .map(last -> "it failed " + TextFormatting.duration(cluster.nowMs() - last.atMs())
-                        + " ago, and has not run since: " + last.event().text());
+                .map(last -> "it failed " + TextFormatting.duration(ha.cluster().nowMs() - last.atMs())
+                        + " ago, and has not run since: " + cause(last));
+    }
+
+    /** The event has only systemd's or the master's words. The program's own are in the journal, or in another event. */
+    private String cause(Dated failure) {
+        HaFacts.Event event = failure.event();
+        Stream<String> journal = ha.local(event.node()).instance(event.service()).stream()
+                .filter(instance ->
+                        Math.abs(ha.cluster().nowMs() - instance.errorAgeMs() - failure.atMs()) < SAME_FAILURE_MS)
+                .flatMap(instance -> instance.errors().stream());
+        Stream<String> driver = byService.getOrDefault(event.service(), List.of()).reversed().stream()
+                .filter(each -> Math.abs(each.atMs() - failure.atMs()) < SAME_FAILURE_MS)
+                .map(Dated::event)
+                .filter(each -> each.kind().equals(HaFacts.Event.ACTION_FAILED)
+                        && each.node().equals(event.node()))
+                .map(HaFacts.Event::text);
+        return Stream.concat(journal, driver).findFirst().orElse(event.text());
     }
 
     private static boolean decides(HaFacts.Event event, String node) {

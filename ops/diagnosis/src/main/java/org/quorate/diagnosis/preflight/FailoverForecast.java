@@ -29,16 +29,20 @@ final class FailoverForecast {
     private final EarlierFailures failures;
     private final Map<String, NodeFacts> nodes = new HashMap<>();
 
+    /** By node and service. */
+    private final Map<List<String>, PreflightFacts.Service> inspections = new HashMap<>();
+
     /** By service and present node, because a service may have moved between the answers of two nodes. */
     private final Map<List<String>, PreflightFacts.Placement> placements = new HashMap<>();
 
     FailoverForecast(HaOverview ha) {
         this.ha = ha;
-        failures = new EarlierFailures(ha.cluster());
+        failures = new EarlierFailures(ha);
         Stream.concat(Stream.of(ha.source()), ha.cluster().nodes().stream()).forEach(node -> {
             nodes.put(node.name(), node.facts());
             PreflightFacts facts = node.facts().preflight();
             if (facts != null && node.facts().isTreeWritable()) {
+                facts.services().forEach(each -> inspections.put(List.of(node.name(), each.id()), each));
                 facts.placements().forEach(each -> placements.putIfAbsent(List.of(each.service(), each.from()), each));
             }
         });
@@ -253,7 +257,7 @@ final class FailoverForecast {
     }
 
     private Optional<PreflightFacts.Service> inspection(String node, String sid) {
-        return factsOf(node).flatMap(facts -> facts.service(sid));
+        return Optional.ofNullable(inspections.get(List.of(node, sid)));
     }
 
     private Obstacle notInspected(String node) {
@@ -263,7 +267,7 @@ final class FailoverForecast {
                 : facts.unknown()
                         .getOrDefault(
                                 NodeFacts.PREFLIGHT,
-                                facts.haState().isPresent() && facts.preflight() == null
+                                PreflightFacts.areUnsupportedBy(facts)
                                         ? "its release " + facts.version() + " cannot do that"
                                         : "it has not read the current HA files");
         return new Obstacle(Obstacle.Kind.UNKNOWN, node, node + " has not inspected the service: " + reason);

@@ -18,6 +18,11 @@ public record NodeLoss(String node, OptionalInt seconds, List<Obstacle> obstacle
                 Stream.concat(obstacles.stream(), services.stream().flatMap(each -> each.obstacles().stream())));
     }
 
+    /** Returns whether one of the services would be recovered, and would start on its target. */
+    public Readiness readinessOf(Failover service) {
+        return Readiness.of(Stream.concat(obstacles.stream(), service.obstacles().stream()));
+    }
+
     /** Returns the estimated seconds until one of the services runs again, or nothing if it may not. */
     public OptionalInt secondsOf(Failover service) {
         return seconds.isEmpty() || service.target().isEmpty() || service.readiness() == Readiness.AT_RISK

@@ -5,13 +5,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaOverview;
-import org.quorate.diagnosis.fact.NodeFacts;
-import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.HaUse;
 
 /**
  * The forecast for the loss of each node. It only informs operators: the manager never reads it.
@@ -33,10 +34,7 @@ public record Preflight(List<NodeLoss> losses, List<Obstacle> obstacles) {
         if (ha != null) {
             return Optional.of(of(ha));
         }
-        boolean hasNoServices = Stream.concat(Stream.of(cluster.own()), cluster.nodes().stream())
-                .map(RespondingNode::facts)
-                .anyMatch(node -> node.isTreeWritable() && !node.unknown().containsKey(NodeFacts.HA_FILES));
-        if (hasNoServices || cluster.doesWithoutPmxcfs(cluster.own())) {
+        if (HaUse.of(cluster) == HaUse.UNUSED) {
             return Optional.empty();
         }
         return Optional.of(new Preflight(List.of(), List.of(NO_FILES)));
@@ -83,6 +81,31 @@ public record Preflight(List<NodeLoss> losses, List<Obstacle> obstacles) {
     /** Returns the forecast for a node, or nothing if it is not a member. */
     public Optional<NodeLoss> lossOf(String node) {
         return losses.stream().filter(each -> each.node().equals(node)).findFirst();
+    }
+
+    /** Returns the forecast without the losses of the other nodes. */
+    public Preflight only(String node) {
+        List<Obstacle> rest = new ArrayList<>(obstacles);
+        rest.removeIf(each -> !each.node().isEmpty() && !each.node().equals(node));
+        if (lossOf(node).isEmpty() && !losses.isEmpty()) {
+            rest.add(new Obstacle(
+                    Obstacle.Kind.UNKNOWN, node, node + " is not a member, so there is no loss to forecast"));
+        }
+        return new Preflight(lossOf(node).stream().toList(), rest);
+    }
+
+    /** Returns the obstacles of these kinds on all nodes, by the ids of the services that have any. */
+    public SortedMap<String, List<Obstacle>> byService(Obstacle.Kind... kinds) {
+        SortedMap<String, List<Obstacle>> found = new TreeMap<>();
+        losses.stream()
+                .flatMap(loss -> loss.services().stream())
+                .forEach(service -> found.put(
+                        service.sid(),
+                        service.allObstacles()
+                                .filter(each -> List.of(kinds).contains(each.kind()))
+                                .toList()));
+        found.values().removeIf(List::isEmpty);
+        return found;
     }
 
     /** Returns the worst answer. A node that is not the target today counts too, because any move can change that. */

@@ -38,7 +38,7 @@ public final class PreflightJson {
             ObjectNode each = services.addObject()
                     .put("sid", service.sid())
                     .put("target", service.target().isEmpty() ? null : service.target())
-                    .put("status", lower(service.readiness()))
+                    .put("status", lower(loss.readinessOf(service)))
                     .put("seconds", boxed(loss.secondsOf(service)));
             add(each.putArray("obstacles"), service.obstacles());
             add(each.putArray("elsewhere"), service.elsewhere());

@@ -24,10 +24,9 @@ record StandbyComparison(String homeName, PreflightFacts.Service home, Preflight
     Set<String> problems(List<PreflightFacts.Port> listeners) {
         Set<String> problems = new LinkedHashSet<>(standby.problems());
         if (problems.isEmpty() && standby.untested().isEmpty()) {
-            home.units().stream()
-                    .filter(unit -> !standby.units().contains(unit))
-                    .forEach(unit ->
-                            problems.add("it would start without " + unit + ", which is a part of it on " + homeName));
+            home.components().stream()
+                    .filter(each -> !standby.components().contains(each))
+                    .forEach(each -> problems.add("it lacks " + each + ", which it uses on " + homeName));
         }
         for (PreflightFacts.PathState there : standby.paths()) {
             home.paths().stream()

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaDeviceFacts;
+import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.status.FenceDeviceState;
 import org.quorate.ha.status.ManagerStatus;
@@ -16,6 +18,8 @@ import org.quorate.host.WatchdogChoice;
 
 /** Reads the HA files of the mount. A child process does that, because the mount may hang. */
 final class HaFilesProbe {
+    private static final String PRINT = "grep --text --null --with-filename '' \"$@\" /dev/null || [ $? = 1 ]";
+
     /**
      * Prints the time of the last change of the services, and then each line of each file after the file's name and a zero byte. One
      * process reads all files, whatever the number of nodes. Of the fence devices, which have passwords, only the faults become facts.
@@ -29,15 +33,30 @@ final class HaFilesProbe {
                     priv/ha-fence-devices.cfg.last-good nodes/*/lrm_status; do
                 [ -f "$file" ] && [ -r "$file" ] && set -- "$@" "$file"
             done
-            grep --text --null --with-filename '' "$@" /dev/null || [ $? = 1 ]
-            """;
+            """ + PRINT;
+
+    /** Prints those of the files in its arguments that exist. */
+    private static final String FILES_SCRIPT = """
+            cd "$0" || exit
+            for file; do
+                shift
+                [ -f "$file" ] && set -- "$@" "$file"
+            done
+            """ + PRINT;
 
     /**
      * The HA state as one node sees it.
      *
      * @param watchdogProblem why the node cannot use a watchdog; empty if it can
+     * @param files the contents by their paths below the mount. They have secrets, and must not become facts.
+     * @param tree the state of the mount just before the files were read
      */
-    record Reading(HaClusterState state, String watchdogProblem, HaDeviceFacts devices) {}
+    record Reading(
+            HaClusterState state,
+            String watchdogProblem,
+            HaDeviceFacts devices,
+            Map<String, String> files,
+            PmxcfsFacts tree) {}
 
     private HaFilesProbe() {}
 
@@ -51,14 +70,24 @@ final class HaFilesProbe {
         String output = ProbeSubprocess.output(
                 probeDeadline.less(100), "sh", "-c", SCRIPT, nodePaths.mount().toString());
         int start = output.indexOf('\n') + 1;
-        HaFileSummary summary =
-                new HaFileSummary(files(output, start), tree.facts().online().keySet());
+        Map<String, String> files = files(output, start);
+        HaFileSummary summary = new HaFileSummary(files, tree.facts().online().keySet());
         long changedMs = 1000 * Long.parseLong(output.substring(0, start).strip());
         WatchdogChoice watchdog =
                 nodePaths.practice() == null ? WatchdogAvailability.choice() : new WatchdogChoice("", List.of());
         HaDeviceFacts devices =
                 new HaDeviceFacts(watchdog.device(), watchdog.refusals(), fenceFaults(summary.managerStatus()));
-        return summary.state(changedMs).map(state -> new Reading(state, watchdogProblem(nodePaths, summary), devices));
+        return summary.state(changedMs)
+                .map(state -> new Reading(state, watchdogProblem(nodePaths, summary), devices, files, tree.facts()));
+    }
+
+    /** Returns the contents of further files, by their paths below the mount. Missing and empty ones are left out. */
+    static Map<String, String> readFiles(NodePaths nodePaths, List<String> paths, ProbeDeadline probeDeadline)
+            throws IOException {
+        String[] arguments = Stream.concat(
+                        Stream.of("-c", FILES_SCRIPT, nodePaths.mount().toString()), paths.stream())
+                .toArray(String[]::new);
+        return files(ProbeSubprocess.output(probeDeadline, "sh", arguments), 0);
     }
 
     /** The new device of an online node is left out, because its test is under way. */

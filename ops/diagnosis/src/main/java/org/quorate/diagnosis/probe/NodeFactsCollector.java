@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.PreflightFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 
 /** Collects the facts of one node. It is thread-safe, and concurrent callers share one result. */
@@ -30,6 +31,7 @@ public final class NodeFactsCollector {
     private final ProbeExecutor probeExecutor = new ProbeExecutor();
     private final DiskProbe diskProbe = new DiskProbe();
     private final ServiceProbe serviceProbe = new ServiceProbe();
+    private final PreflightProbe preflightProbe = new PreflightProbe(ProbeClock.SYSTEM);
     private @Nullable Run last;
     private volatile ProbeDeadline lastIsFresh = ProbeDeadline.fixed(Duration.ZERO);
 
@@ -91,10 +93,10 @@ public final class NodeFactsCollector {
         if (last == null || (last.facts.isDone() && lastIsFresh.isOver())) {
             ProbeDeadline deadline = ProbeDeadline.of(budget);
             StagedProbeRunner runner =
-                    new StagedProbeRunner(nodePaths, probeExecutor, diskProbe, serviceProbe, deadline);
+                    new StagedProbeRunner(nodePaths, probeExecutor, diskProbe, serviceProbe, preflightProbe, deadline);
             last = new Run(runner, deadline, ProbeDeadline.begin("probes", () -> {
                 NodeFacts facts = runner.run(conf);
-                lastIsFresh = ProbeDeadline.fixed(FRESH);
+                lastIsFresh = ProbeDeadline.fixed(PreflightFacts.arePendingOn(facts) ? Duration.ZERO : FRESH);
                 return facts;
             }));
         }

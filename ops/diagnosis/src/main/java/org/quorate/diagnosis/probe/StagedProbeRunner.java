@@ -27,6 +27,7 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeFactsBuilder;
 import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
+import org.quorate.diagnosis.fact.PreflightFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.QdeviceFacts;
 import org.quorate.diagnosis.fact.QnetdFacts;
@@ -82,6 +83,7 @@ final class StagedProbeRunner {
             PendingProbe<Optional<ServiceFacts>> services,
             PendingProbe<Optional<IdentityFacts>> identity,
             PendingProbe<Optional<HaFilesProbe.Reading>> haFiles,
+            PendingProbe<Optional<PreflightFacts>> preflight,
             PendingProbe<List<HaFacts.Event>> haEvents) {}
 
     /** The state of the ring and its links, and the probes that look for the cause of a fault there. */
@@ -119,6 +121,7 @@ final class StagedProbeRunner {
     private final ProbeExecutor probeExecutor;
     private final DiskProbe diskProbe;
     private final ServiceProbe serviceProbe;
+    private final PreflightProbe preflightProbe;
     private final ProbeDeadline whole;
     private final ProbeDeadline early;
     private final boolean isMachine;
@@ -134,11 +137,13 @@ final class StagedProbeRunner {
             ProbeExecutor probeExecutor,
             DiskProbe diskProbe,
             ServiceProbe serviceProbe,
+            PreflightProbe preflightProbe,
             ProbeDeadline whole) {
         this.nodePaths = nodePaths;
         this.probeExecutor = probeExecutor;
         this.diskProbe = diskProbe;
         this.serviceProbe = serviceProbe;
+        this.preflightProbe = preflightProbe;
         this.whole = whole;
         this.early = whole.less(LAST_STAGE_MS);
         this.isMachine = nodePaths.practice() == null;
@@ -185,6 +190,7 @@ final class StagedProbeRunner {
             second.haFiles().ifDone(Optional.empty()).ifPresent(read -> {
                 facts.ha(new HaFacts(read.state(), read.watchdogProblem(), List.of(), read.devices(), null));
                 unknown.remove(NodeFacts.HA_FILES);
+                unknown.put(NodeFacts.PREFLIGHT, NodeFacts.STARVED);
             });
         }
         return facts.machine(machine(first == null ? List.of() : first.busiest().ifDone(List.of())))
@@ -255,6 +261,8 @@ final class StagedProbeRunner {
                 .ifDone(Optional.empty())
                 .map(reading -> hasBadLink(reading.ring(), List.of()))
                 .orElse(true);
+        PendingProbe<Optional<HaFilesProbe.Reading>> haFiles =
+                probeExecutor.ask(NodeFacts.HA_FILES, () -> readHaFiles(first));
         return new SecondStage(
                 setup,
                 probeExecutor.askIf(
@@ -312,7 +320,8 @@ final class StagedProbeRunner {
                         NodeFacts.IDENTITY,
                         () -> Optional.of(IdentityProbe.read(nodePaths, setup.written(), setup.listedId(), early)),
                         Optional.empty()),
-                probeExecutor.ask(NodeFacts.HA_FILES, () -> readHaFiles(first)),
+                haFiles,
+                probeExecutor.ask(NodeFacts.PREFLIGHT, () -> readPreflight(haFiles)),
                 probeExecutor.ask(NodeFacts.HA_HISTORY, () -> HaHistoryProbe.read(nodePaths.haDirectory())));
     }
 
@@ -320,6 +329,15 @@ final class StagedProbeRunner {
     private Optional<HaFilesProbe.Reading> readHaFiles(FirstStage first) throws IOException {
         PmxcfsProbe.Reading tree = first.tree().peek(Optional.empty(), whole).orElse(null);
         return tree != null && tree.hasHaServices() ? HaFilesProbe.read(nodePaths, tree, whole) : Optional.empty();
+    }
+
+    /** The files of a node without quorum are old, so a forecast from them would be of no use. */
+    private Optional<PreflightFacts> readPreflight(PendingProbe<Optional<HaFilesProbe.Reading>> haFiles)
+            throws IOException {
+        HaFilesProbe.Reading files = haFiles.peek(Optional.empty(), whole).orElse(null);
+        return files != null && files.tree().state() == PmxcfsFacts.State.WRITABLE
+                ? Optional.of(preflightProbe.read(nodePaths, files, whole.less(100)))
+                : Optional.empty();
     }
 
     private ThirdStage startThirdStage(FirstStage first, SecondStage second) {
@@ -396,6 +414,10 @@ final class StagedProbeRunner {
                         second,
                         tree.filter(PmxcfsProbe.Reading::hasHaServices).isPresent(),
                         () -> ha.collect(first.units().peek(List.of(), whole), whole)))
+                .preflight(second.haFiles()
+                        .ifDone(Optional.empty())
+                        .flatMap(_ -> second.preflight().or(Optional.empty(), whole))
+                        .orElse(null))
                 .network(collectNetwork(second, rules))
                 .services(second.services().or(Optional.empty(), whole).orElse(null))
                 .identity(second.identity().or(Optional.empty(), whole).orElse(null))

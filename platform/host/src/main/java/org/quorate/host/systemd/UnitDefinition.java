@@ -29,15 +29,28 @@ public record UnitDefinition(UnitProperties properties) {
     /**
      * A command that runs at the unit's start.
      *
-     * @param program the file name without its directory, or an empty string if systemctl's line cannot be read
+     * @param path the program as the unit names it, or an empty string if systemctl's line cannot be read
      * @param line the arguments, joined by spaces
      * @param ignoresUser whether it runs as root in spite of {@code User=}
+     * @param isOptional whether the unit works even if the command fails
      */
-    record StartCommand(String program, String line, boolean ignoresUser) {}
+    public record StartCommand(String path, String line, boolean ignoresUser, boolean isOptional) {
+        /** Returns the file name without its directory. */
+        public String program() {
+            return path.replaceFirst(".*/", "");
+        }
+    }
 
     static Map<String, UnitDefinition> query(Systemctl systemctl, Collection<String> units) throws IOException {
+        return query(systemctl, units, List.of());
+    }
+
+    /** Asks for units in one call, and for further properties along with the usual ones. */
+    public static Map<String, UnitDefinition> query(Systemctl systemctl, Collection<String> units, List<String> more)
+            throws IOException {
+        String names = more.isEmpty() ? PROPERTIES : PROPERTIES + ',' + String.join(",", more);
         Map<String, UnitDefinition> all = new LinkedHashMap<>();
-        UnitProperties.query(systemctl, Systemctl.ANSWER_TIME, PROPERTIES, units)
+        UnitProperties.query(systemctl, Systemctl.ANSWER_TIME, names, units)
                 .forEach((unit, properties) -> all.put(unit, new UnitDefinition(properties)));
         return all;
     }
@@ -46,7 +59,7 @@ public record UnitDefinition(UnitProperties properties) {
         return properties.id();
     }
 
-    boolean isLoaded() {
+    public boolean isLoaded() {
         return properties.get("LoadState").equals("loaded");
     }
 
@@ -54,7 +67,7 @@ public record UnitDefinition(UnitProperties properties) {
         return properties.get("UnitFileState").startsWith("enabled");
     }
 
-    boolean isMount() {
+    public boolean isMount() {
         return id().endsWith(".mount");
     }
 
@@ -117,7 +130,7 @@ public record UnitDefinition(UnitProperties properties) {
         return properties.names("RequiredBy", "WantedBy", "BoundBy", "UpheldBy", "TriggeredBy");
     }
 
-    List<StartCommand> startCommands() {
+    public List<StartCommand> startCommands() {
         List<StartCommand> commands = new ArrayList<>();
         for (String phase : List.of("ExecConditionEx", "ExecStartPreEx", "ExecStartEx", "ExecStartPostEx")) {
             boolean isRootPhase = !phase.equals("ExecStartEx")
@@ -127,10 +140,12 @@ public record UnitDefinition(UnitProperties properties) {
                 commands.add(
                         command.matches()
                                 ? new StartCommand(
-                                        command.group(1).replaceFirst(".*/", ""),
+                                        command.group(1),
                                         command.group(2),
-                                        isRootPhase || command.group(3).matches(".*(privileged|no-setuid|ambient).*"))
-                                : new StartCommand("", value, true));
+                                        isRootPhase || command.group(3).matches(".*(privileged|no-setuid|ambient).*"),
+                                        !phase.equals("ExecStartEx")
+                                                && command.group(3).contains("ignore-failure"))
+                                : new StartCommand("", value, true, true));
             }
         }
         return commands;

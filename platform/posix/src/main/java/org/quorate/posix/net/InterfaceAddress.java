@@ -18,4 +18,9 @@ public record InterfaceAddress(
         int prefixLength,
         int mtuBytes,
         boolean isUp,
-        boolean isLoopback) {}
+        boolean isLoopback) {
+    /** Returns the name of the interface without the label that an IPv4 address can have, as in {@code eth0:1}. */
+    public String device() {
+        return interfaceName.split(":", 2)[0];
+    }
+}

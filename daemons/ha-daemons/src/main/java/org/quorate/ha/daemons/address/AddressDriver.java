@@ -23,6 +23,8 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.spi.ResourceDriver;
+import org.quorate.host.LinkStates;
+import org.quorate.host.Subnets;
 import org.quorate.posix.net.InterfaceAddress;
 import org.quorate.posix.net.NetworkInterfaces;
 import org.quorate.posix.net.PacketSender;
@@ -170,14 +172,14 @@ public final class AddressDriver implements ResourceDriver {
         if (places.isEmpty()) {
             return Optional.of("no interface has the address " + address);
         }
-        return LinkStates.read().problem(FloatingAddresses.device(places.getFirst()));
+        return LinkStates.read().problem(places.getFirst().device());
     }
 
     /** Looks the address up each time, so that a node never announces one that it has given up. */
     private void announce(IpAddress address) {
         try {
             for (InterfaceAddress place : FloatingAddresses.find(address)) {
-                NetworkInterface link = NetworkInterface.getByName(FloatingAddresses.device(place));
+                NetworkInterface link = NetworkInterface.getByName(place.device());
                 byte[] mac = link == null ? null : link.getHardwareAddress();
                 // A tunnel has no Ethernet address, and no neighbors that would remember one.
                 if (link != null && mac != null && mac.length == PacketSender.MAC_BYTES) {

@@ -29,7 +29,7 @@ final class FloatingAddresses {
         IpAddress parsed = parse(address);
         for (InterfaceAddress each : find(parsed)) {
             try {
-                ip(List.of("del", parsed + "/" + each.prefixLength(), "dev", device(each)));
+                ip(List.of("del", parsed + "/" + each.prefixLength(), "dev", each.device()));
             } catch (IOException e) {
                 // The manager and the guard may remove the address at the same time.
                 if (find(parsed).contains(each)) {
@@ -57,11 +57,6 @@ final class FloatingAddresses {
         return NetworkInterfaces.addresses().stream()
                 .filter(each -> each.address().isSameAddress(address))
                 .toList();
-    }
-
-    /** Returns the name of the interface without the label that an IPv4 address can have, as in {@code eth0:1}. */
-    static String device(InterfaceAddress address) {
-        return address.interfaceName().split(":", 2)[0];
     }
 
     static IpAddress parse(String address) throws IOException {

@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.lease.Roster;
+import org.quorate.ha.placement.RrdFigures;
 import org.quorate.ha.spi.ClusterFileSystem;
 import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.LoadFigures;
@@ -142,11 +143,11 @@ public final class PveClusterView implements ClusterView {
 
     @Override
     public LoadFigures loadFigures(String scheduler) {
-        LoadReader reader = new LoadReader(files.read(".rrd").orElse(""), members.keySet(), guestHomes);
+        RrdFigures rrd = new RrdFigures(files.read(".rrd").orElse(""), members.keySet(), guestHomes);
         return switch (scheduler) {
-            case "static" -> reader.configured(status);
-            case "dynamic" -> reader.measured();
-            default -> new LoadFigures(Map.of(), Map.of(), reader.runningGuests());
+            case "static" -> new LoadReader(rrd, members.keySet(), guestHomes).configured(status);
+            case "dynamic" -> rrd.measured();
+            default -> new LoadFigures(Map.of(), Map.of(), rrd.runningGuests());
         };
     }
 }

@@ -1,4 +1,4 @@
-package org.quorate.ha.daemons.address;
+package org.quorate.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;

@@ -1,4 +1,4 @@
-package org.quorate.ha.daemons.address;
+package org.quorate.host;
 
 import java.io.IOException;
 import java.util.Map;
@@ -7,13 +7,13 @@ import org.quorate.posix.net.LinkState;
 import org.quorate.posix.net.NetworkInterfaces;
 
 /** The states of this machine's network interfaces at one time. */
-record LinkStates(Map<String, LinkState> byDevice) {
-    static LinkStates read() throws IOException {
+public record LinkStates(Map<String, LinkState> byDevice) {
+    public static LinkStates read() throws IOException {
         return new LinkStates(NetworkInterfaces.linkStates());
     }
 
     /** Returns why the interface cannot carry traffic. */
-    Optional<String> problem(String device) {
+    public Optional<String> problem(String device) {
         return switch (byDevice.get(device)) {
             case null -> Optional.of("the interface " + device + " does not exist");
             case DOWN -> Optional.of("the interface " + device + " is down");
@@ -23,7 +23,7 @@ record LinkStates(Map<String, LinkState> byDevice) {
     }
 
     /** Returns whether the interface exists and is administratively up. */
-    boolean isUp(String device) {
+    public boolean isUp(String device) {
         return byDevice.getOrDefault(device, LinkState.DOWN) != LinkState.DOWN;
     }
 }

@@ -1,4 +1,4 @@
-package org.quorate.ha.daemons.address;
+package org.quorate.host;
 
 import java.io.IOException;
 import java.util.List;
@@ -6,7 +6,7 @@ import org.quorate.base.IpAddress;
 import org.quorate.posix.net.InterfaceAddress;
 
 /** Chooses the interface for a floating address that names none. */
-final class Subnets {
+public final class Subnets {
     private Subnets() {}
 
     /**
@@ -14,7 +14,7 @@ final class Subnets {
      *
      * @throws IOException if there is none, or more than one
      */
-    static String interfaceFor(IpAddress address, List<InterfaceAddress> present) throws IOException {
+    public static String interfaceFor(IpAddress address, List<InterfaceAddress> present) throws IOException {
         List<InterfaceAddress> matches = present.stream()
                 .filter(each -> !each.isLoopback() && contains(each, address))
                 .toList();
@@ -22,7 +22,7 @@ final class Subnets {
                 matches.stream().mapToInt(InterfaceAddress::prefixLength).max().orElse(0);
         List<String> devices = matches.stream()
                 .filter(each -> each.prefixLength() == longest)
-                .map(FloatingAddresses::device)
+                .map(InterfaceAddress::device)
                 .distinct()
                 .toList();
         if (devices.size() == 1) {

@@ -1,0 +1,120 @@
+package org.quorate.cli.ha;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import org.quorate.cli.selection.PatienceOption;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.NodeQueryResult;
+import org.quorate.diagnosis.fact.PreflightFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.preflight.Failover;
+import org.quorate.diagnosis.preflight.NodeLoss;
+import org.quorate.diagnosis.preflight.Obstacle;
+import org.quorate.diagnosis.preflight.Preflight;
+import org.quorate.diagnosis.preflight.PreflightJson;
+import org.quorate.diagnosis.preflight.Readiness;
+import org.quorate.diagnosis.probe.Patience;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.ValidatedParameters;
+
+/** {@code ha-manager preflight}. */
+record PreflightCommand(HaCommandLine.FactsSource source, OperatorConsole console) {
+    /** Prints the forecast, and returns the exit status. */
+    int run(ValidatedParameters options) throws OperationException {
+        ClusterFacts facts = collect(options.number("timeout", (int) Patience.DEFAULT_LIMIT.toSeconds()));
+        Optional<Preflight> result = Preflight.of(facts);
+        if (options.has("node")) {
+            String node = options.text("node");
+            List<String> names =
+                    facts.answers().stream().map(NodeQueryResult::name).toList();
+            if (!names.contains(node)) {
+                throw new OperationException("no such node '" + TextFormatting.printable(node) + "'; the cluster has "
+                        + TextFormatting.all(names));
+            }
+            result = result.map(all -> all.only(node));
+        }
+        if (options.isOn("json")) {
+            console.print(PreflightJson.of(result).toString());
+        } else {
+            console.print(result.map(PreflightCommand::text).orElse(Preflight.NO_SERVICES));
+            if (facts.practice() != null && result.isPresent()) {
+                console.warn(
+                        "The local cluster emulates its services, and its HA clock may run faster than these times.");
+            }
+        }
+        return switch (result.map(Preflight::readiness).orElse(Readiness.READY)) {
+            case READY -> 0;
+            case UNKNOWN -> 1;
+            case AT_RISK -> 2;
+        };
+    }
+
+    /** The first inspection on a node with many services outlasts a query, and goes on in the background. */
+    private ClusterFacts collect(int timeoutSeconds) throws OperationException {
+        long began = System.nanoTime();
+        ClusterFacts facts = source.collect(timeoutSeconds);
+        List<String> announced = List.of();
+        List<String> busy = busy(facts);
+        while (!busy.isEmpty()) {
+            long left =
+                    timeoutSeconds - Duration.ofNanos(System.nanoTime() - began).toSeconds();
+            if (left < PatienceOption.MIN_SECONDS) {
+                break;
+            }
+            if (!busy.equals(announced)) {
+                console.warn(
+                        "Waiting up to " + left + " s for " + TextFormatting.all(busy) + " to inspect the services.");
+                announced = busy;
+            }
+            facts = source.collect(left);
+            // A node that has finished once may begin again, and must not prolong the wait.
+            busy = busy(facts).stream().filter(busy::contains).toList();
+        }
+        return facts;
+    }
+
+    private static List<String> busy(ClusterFacts facts) {
+        return facts.nodes().stream()
+                .filter(node -> PreflightFacts.arePendingOn(node.facts()))
+                .map(RespondingNode::name)
+                .toList();
+    }
+
+    private static String text(Preflight preflight) {
+        List<String> lines = new ArrayList<>();
+        for (NodeLoss loss : preflight.losses()) {
+            lines.add("If " + loss.node() + " is lost: " + loss.readiness().words());
+            loss.obstacles().forEach(each -> lines.add("  " + describe(each)));
+            if (loss.services().isEmpty() && loss.obstacles().isEmpty()) {
+                lines.add("  It runs no service, and the others keep quorum.");
+            }
+            for (Failover service : loss.services()) {
+                OptionalInt seconds = loss.secondsOf(service);
+                Readiness readiness = loss.readinessOf(service);
+                lines.add("  " + service.sid() + (service.target().isEmpty() ? "" : " goes to " + service.target())
+                        + (seconds.isPresent() ? " in about " + seconds.getAsInt() + " s" : "") + ": "
+                        + readiness.words());
+                service.allObstacles().forEach(each -> lines.add("    " + describe(each)));
+            }
+        }
+        preflight.obstacles().forEach(each -> lines.add(describe(each)));
+        lines.add("");
+        lines.add(preflight.summary());
+        preflight
+                .byService(Obstacle.Kind.EARLIER_FAILURE)
+                .keySet()
+                .forEach(sid ->
+                        lines.add("After a repair, 'ha-manager cleanup " + sid + "' clears the earlier failure."));
+        return lines.stream().map(TextFormatting::printable).collect(Collectors.joining("\n"));
+    }
+
+    private static String describe(Obstacle obstacle) {
+        return (obstacle.kind() == Obstacle.Kind.UNKNOWN ? "? " : "! ") + obstacle.text();
+    }
+}

@@ -1,0 +1,76 @@
+package org.quorate.cli.ha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.NodeQueryResult;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.probe.FactsJson;
+
+class PreflightCommandTest {
+    private final HaFixture cluster;
+
+    PreflightCommandTest(@TempDir Path mount) throws IOException {
+        cluster = new HaFixture(mount);
+    }
+
+    /** Returns the answers of two nodes with a QDevice, of which the second reports these problems. */
+    private static ClusterFacts facts(String problems, boolean isPending) throws IOException {
+        String json = """
+                {"tree": {"state": "WRITABLE"},
+                 "ring": {"settings": {}, "quorate": true, "members": [1, 2], "votes": {"total": 3, "quorum": 2, "of_members": {"1": 1, "2": 1}}},
+                 "ha": {"state": {"master": "b", "nodes": [{"name": "a", "mode": "active", "armed": true}, {"name": "b", "mode": "active"}],
+                   "services": [{"id": "vm:100", "node": "a", "state": "started", "requested": "started", "running": true}]}},
+                 "preflight": {"superseded": %s,
+                   "placements": [{"service": "vm:100", "from": "a", "to": "b"}], "services": [{"id": "vm:100"%s}]}}
+                """;
+        NodeFacts first = FactsJson.MAPPER.readValue(json.formatted(false, ""), NodeFacts.class);
+        NodeFacts second = FactsJson.MAPPER.readValue(json.formatted(isPending, problems), NodeFacts.class);
+        return new ClusterFacts(
+                new RespondingNode(1, "a", first),
+                List.of(new NodeQueryResult(1, "a", first, "", "", 0), new NodeQueryResult(2, "b", second, "", "", 0)),
+                null);
+    }
+
+    private HaFixture.Result run(String line, String problems) throws IOException {
+        ClusterFacts facts = facts(problems, false);
+        cluster.facts = () -> facts;
+        return cluster.run(line);
+    }
+
+    @Test
+    void itWaitsForAnInspectionAndShowsEachLoss() throws IOException {
+        cluster.facts = List.of(facts("", true), facts("", false)).iterator()::next;
+        HaFixture.Result result = cluster.run("preflight");
+        assertThat(result.err()).contains("for b to inspect the services");
+        assertThat(result.out()).isEqualTo("""
+                If a is lost: ready
+                  vm:100 goes to b in about 130 s: ready
+                If b is lost: ready
+                  It runs no service, and the others keep quorum.
+
+                The services would survive the loss of any one node.
+                """);
+        assertThat(result.status()).isZero();
+    }
+
+    @Test
+    void theExitStatusIsTheAnswerForTheChosenNodes() throws IOException {
+        String broken = ", \"problems\": [\"no bridge\"]";
+        assertThat(run("preflight a", broken).out())
+                .contains("! on b, no bridge")
+                .doesNotContain("If b");
+        assertThat(run("preflight --json", broken).status()).isEqualTo(2);
+        assertThat(run("preflight --json b", broken).status()).isZero();
+        assertThat(run("preflight", ", \"untested\": [\"it hangs\"]").status()).isEqualTo(1);
+        assertThat(cluster.refusal("preflight c")).contains("no such node 'c'; the cluster has a and b");
+        assertThat(cluster.refusal("preflight a b")).contains("too many arguments");
+        assertThat(cluster.refusal("preflight --timeout 1")).contains("timeout");
+    }
+}

@@ -1,0 +1,100 @@
+package org.quorate.diagnosis.probe;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.PreflightFacts;
+import org.quorate.diagnosis.fact.RollingFacts;
+
+/**
+ * Runs a {@link PreflightPass} in the background, and reuses its result. A pass starts many programs, so it may take
+ * longer than a query, and must not be repeated for each poll of a dashboard.
+ */
+final class PreflightProbe {
+    private static final Duration LEAST_PAUSE = Duration.ofSeconds(5);
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+
+    /** A pause is this many times as long as the pass before it would have taken without an overload. */
+    private static final int PAUSE_FACTOR = 3;
+
+    /** If a faster pass is followed by one that is late, something has begun to hang, and its result no longer holds. */
+    private static final Duration SLOW_PASS = Duration.ofSeconds(1);
+
+    /** Up to this age, the result of a slow pass stands in for the next one. */
+    private static final Duration LIFETIME = Duration.ofMinutes(3);
+
+    private record Result(Object inputs, PreflightFacts facts, long tookNanos, long endedNanos) {}
+
+    private final ProbeClock clock;
+    private @Nullable Future<Result> running;
+    private @Nullable Result last;
+
+    PreflightProbe(ProbeClock clock) {
+        this.clock = clock;
+    }
+
+    PreflightFacts read(NodePaths nodePaths, HaFilesProbe.Reading reading, ProbeDeadline deadline) throws IOException {
+        return read(inputsOf(reading), () -> new PreflightPass(nodePaths, reading).run(), deadline);
+    }
+
+    /** Returns what a result depends on, without the time stamps that change in every round. */
+    private static Object inputsOf(HaFilesProbe.Reading reading) {
+        HaClusterState state = reading.state();
+        Map<String, String> configuration = new HashMap<>(reading.files());
+        configuration.keySet().removeIf(path -> !path.endsWith(".cfg") || path.startsWith("priv/"));
+        return List.of(
+                configuration,
+                reading.tree().online(),
+                // Each step of a rolling operation, such as an upgrade, can change what a node has.
+                Optional.ofNullable(reading.tree().rolling()).map(RollingFacts::deadlineMs),
+                state.services(),
+                state.disarm(),
+                state.nodes().stream()
+                        .map(node -> List.of(node.state(), node.mode()))
+                        .toList());
+    }
+
+    /** Returns a recent result for these inputs, and begins a pass if there is none. At most one runs at a time. */
+    synchronized PreflightFacts read(Object inputs, Callable<PreflightFacts> pass, ProbeDeadline deadline)
+            throws IOException {
+        while (last == null || !last.inputs().equals(inputs) || age(last) >= pauseAfter(last)) {
+            Future<Result> pending = running != null
+                    ? running
+                    : ProbeDeadline.begin("preflight", () -> {
+                        long began = clock.nanos();
+                        PreflightFacts facts = pass.call();
+                        return new Result(inputs, facts, clock.nanos() - began, clock.realNanos());
+                    });
+            running = null;
+            try {
+                last = deadline.await(pending);
+            } catch (ProbeDeadline.DeadlineExceededException late) {
+                running = pending;
+                if (last != null
+                        && last.inputs().equals(inputs)
+                        && last.tookNanos() >= SLOW_PASS.toNanos()
+                        && age(last) < LIFETIME.toNanos()) {
+                    PreflightFacts old = last.facts();
+                    return new PreflightFacts(old.placements(), old.services(), old.listeners(), true);
+                }
+                throw late;
+            }
+        }
+        return last.facts();
+    }
+
+    private long age(Result result) {
+        return clock.realNanos() - result.endedNanos();
+    }
+
+    private static long pauseAfter(Result result) {
+        return Math.clamp(PAUSE_FACTOR * result.tookNanos(), LEAST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos());
+    }
+}

@@ -1,0 +1,181 @@
+package org.quorate.diagnosis.requirement;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.PreflightFacts;
+import org.quorate.host.Mount;
+import org.quorate.host.Subprocess;
+import org.quorate.host.systemd.Systemctl;
+
+/** This machine during one pass over the services. It remembers each result, because services share many paths. */
+final class InspectedMachine {
+    static final String ROOT = "root";
+
+    private static final String STAT = """
+            realpath -m -- "$0" 2>/dev/null || echo "$0"
+            for test in d r w x; do [ -$test "$0" ] && printf $test; done
+            echo
+            exec stat -f -c '%S %b %f %a %c %d' -- "$0"
+            """;
+
+    /** The result of a program. */
+    record Outcome(int status, String output, String errors) {
+        /** Returns the first lines of its error output that are not mere warnings. */
+        String complaint() {
+            String text = errors.lines()
+                    .filter(line -> !line.matches("(?i).*(\\[(warn|warning|notice|note)]|INFO: | test failed$).*"))
+                    .limit(2)
+                    .map(line -> line.replaceFirst("^\\d{4}[-/][-/\\d]+ +[\\d:.]+ (\\w+ (\\[\\d+] )?)?", "")
+                            .replaceFirst(" \\d+#\\d+:", "")
+                            .strip())
+                    .collect(Collectors.joining(" "));
+            return text.isEmpty() ? "exit status " + status : text;
+        }
+    }
+
+    /** A path with the name that its symbolic links lead to. */
+    record Resolved(String target, PreflightFacts.PathState state) {}
+
+    /** A listening socket with the processes that have it. */
+    record Listener(PreflightFacts.Port port, List<String> pids) {}
+
+    private static final Pattern SOCKET =
+            Pattern.compile("(?m)^(tcp|udp) +\\S+ +\\d+ +\\d+ +\\[?([^\\s\\]%]+)\\S*:(\\d{1,5}) (.*)");
+    private static final Pattern HOLDER = Pattern.compile("\\(\"(.*?)\",pid=(\\d+)");
+    private static final int FIRST_EPHEMERAL_PORT = 32_768;
+
+    private final ProgramRunner runner;
+    private final List<Mount> mounts;
+    private final Map<List<String>, Outcome> outcomes = new ConcurrentHashMap<>();
+
+    InspectedMachine(ProgramRunner runner) throws IOException {
+        this.runner = runner;
+        mounts = Mount.seenBy(Path.of("/proc/self"));
+    }
+
+    Outcome run(String... words) throws IOException {
+        return runAs(ROOT, List.of(words));
+    }
+
+    /** This uses setpriv, because a session of su would count as a service's escaped work, and cost the node a reset. */
+    Outcome runAs(String user, List<String> command) throws IOException {
+        List<String> words = new ArrayList<>();
+        if (!user.equals(ROOT)) {
+            String group = run("id", "-g", "--", user).output().strip();
+            words.addAll(List.of("setpriv", "--reuid=" + user, "--regid=" + group, "--init-groups"));
+        }
+        words.addAll(limited(command));
+        Outcome outcome = outcomes.get(words);
+        if (outcome == null) {
+            outcome = execute(words, "");
+            outcomes.put(words, outcome);
+        }
+        return outcome;
+    }
+
+    Outcome runWithInput(String input, String... words) throws IOException {
+        return execute(limited(List.of(words)), input);
+    }
+
+    /** The runner's own limit is not enough: this process may exit first, and may lack the right to kill another user's. */
+    private static List<String> limited(List<String> command) {
+        return Stream.concat(Stream.of("timeout", "--signal=KILL", "60"), command.stream())
+                .toList();
+    }
+
+    private Outcome execute(List<String> words, String input) throws IOException {
+        Subprocess.ProcessResult result = runner.run(words, input.getBytes(UTF_8));
+        if (result.status() == 128 + 9 || result.errors().startsWith("setpriv: ")) {
+            throw new IOException(result.errors().isEmpty() ? "a test was killed" : result.errors());
+        }
+        return new Outcome(result.status(), new String(result.output(), UTF_8), result.errors());
+    }
+
+    Systemctl systemctl() {
+        return (_, arguments) -> {
+            Outcome outcome = runAs(
+                    ROOT,
+                    Stream.concat(Stream.of("systemctl"), arguments.stream()).toList());
+            if (outcome.status() != 0) {
+                throw new IOException("systemctl has failed: " + outcome.complaint());
+            }
+            return Optional.of(outcome.output());
+        };
+    }
+
+    /** Returns the first 64 KiB of a regular file, or an empty string if there is none. */
+    String read(String path) throws IOException {
+        return run("sh", "-c", "[ -f \"$0\" ] && exec head -c 65536 -- \"$0\"", path)
+                .output();
+    }
+
+    Optional<Mount> mountOf(String path) {
+        return Mount.containing(path, mounts);
+    }
+
+    Resolved stat(String user, String path) throws IOException {
+        Outcome outcome = runAs(user, List.of("sh", "-c", STAT, path));
+        List<String> lines = outcome.output().lines().toList();
+        if (lines.size() != (outcome.status() == 0 ? 3 : 2)) {
+            throw new IOException("cannot examine " + path + ": " + outcome.complaint());
+        }
+        Optional<Mount> mount = mountOf(lines.getFirst());
+        return new Resolved(
+                lines.getFirst(),
+                new PreflightFacts.PathState(
+                        path,
+                        user,
+                        outcome.status() == 0 ? "" : outcome.complaint().replaceFirst(".*: ", ""),
+                        lines.get(1),
+                        mount.map(Mount::point).orElse("/"),
+                        mount.filter(Mount::isReadOnly).isPresent(),
+                        outcome.status() == 0
+                                && !lines.getFirst().startsWith("/dev")
+                                && isFull(lines.getLast(), user.equals(ROOT))));
+    }
+
+    /** Some file systems count neither blocks nor inodes. */
+    private static boolean isFull(String figures, boolean mayUseReserve) {
+        double[] numbers =
+                Stream.of(figures.split(" ")).mapToDouble(Double::parseDouble).toArray();
+        double freeBlocks = numbers[mayUseReserve ? 2 : 3];
+        return (freeBlocks * numbers[0] < (1 << 20) && freeBlocks < numbers[1] / 2)
+                || (numbers[4] > 0 && numbers[5] == 0);
+    }
+
+    /** Returns the listening sockets, without the UDP ports of clients. */
+    List<Listener> listeners() throws IOException {
+        Outcome outcome = run("ss", "-Hlntup");
+        if (outcome.status() != 0) {
+            throw new IOException("ss has failed: " + outcome.complaint());
+        }
+        return SOCKET.matcher(outcome.output())
+                .results()
+                .map(InspectedMachine::listener)
+                .filter(each ->
+                        each.port().protocol().equals("tcp") || each.port().number() < FIRST_EPHEMERAL_PORT)
+                .toList();
+    }
+
+    private static Listener listener(MatchResult line) {
+        List<MatchResult> holders = HOLDER.matcher(line.group(4)).results().toList();
+        return new Listener(
+                new PreflightFacts.Port(
+                        line.group(1),
+                        line.group(2),
+                        Integer.parseInt(line.group(3)),
+                        holders.isEmpty() ? "" : holders.getFirst().group(1)),
+                holders.stream().map(holder -> holder.group(2)).toList());
+    }
+}

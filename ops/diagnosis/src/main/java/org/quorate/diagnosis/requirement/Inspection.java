@@ -1,0 +1,237 @@
+package org.quorate.diagnosis.requirement;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.quorate.base.IpAddress;
+import org.quorate.diagnosis.fact.PreflightFacts;
+import org.quorate.diagnosis.fact.SecretRedactor;
+import org.quorate.host.LinkStates;
+import org.quorate.host.NodeStorage;
+import org.quorate.posix.net.NetworkInterfaces;
+
+/** Tests single needs of one service on this machine, and collects the results. */
+final class Inspection {
+    private static final int MAX_TEXTS = 5;
+    private static final int MAX_TEXT_LENGTH = 400;
+    private static final int MAX_PATHS = 40;
+
+    private static final Pattern PATH = Pattern.compile("(?<![^\\s=,'\"(<>])/[a-z][\\w-]*+(?:/[\\w.@+-]++)*+");
+    private static final Pattern VOLATILE =
+            Pattern.compile("/(proc|sys|run|tmp|var/(run|tmp|lock)|dev/(null|shm|fd|tcp|udp|std\\w+))(/.*)?");
+    private static final Pattern INPUT_FILE = Pattern.compile(
+            "/(etc|usr|dev)/.*|.*\\.(conf|cfg|cnf|ini|env|ya?ml|toml|xml|pem|crt|key|sh|py|pl|rb|js|php|jar)");
+
+    final InspectedMachine machine;
+    final Provisions provided = new Provisions();
+
+    /** Whether the service is assigned to this node. */
+    final boolean isHome;
+
+    final Set<String> components = new TreeSet<>();
+    final Set<PreflightFacts.Port> ports = new LinkedHashSet<>();
+    long memoryKib;
+    long memoryLimitKib;
+    long startMs;
+
+    private final Set<String> problems = new LinkedHashSet<>();
+    private final Set<String> untested = new LinkedHashSet<>();
+    private final Set<PreflightFacts.PathState> paths = new LinkedHashSet<>();
+    private final Set<String> missing = new HashSet<>();
+    private final Map<String, String> userIds = new TreeMap<>();
+
+    Inspection(InspectedMachine machine, boolean isHome) {
+        this.machine = machine;
+        this.isHome = isHome;
+    }
+
+    static List<String> pathsIn(String text) {
+        return PATH.matcher(text).results().map(MatchResult::group).distinct().toList();
+    }
+
+    /** Returns the first group of each match. */
+    static List<String> matches(String expression, String text) {
+        return Pattern.compile(expression)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .distinct()
+                .toList();
+    }
+
+    static String parentOf(String path) {
+        return path.substring(0, Math.max(1, path.lastIndexOf('/')));
+    }
+
+    void problem(String clause) {
+        problems.add(clause);
+    }
+
+    void untested(String clause) {
+        untested.add(clause);
+    }
+
+    /** A test that has a file open on the service's own storage could keep a stop from unmounting it. */
+    boolean mayRunTests() {
+        return !isHome || !provided.hasStorage();
+    }
+
+    /** Reports the error of a test, unless it is about a file that will be there at the start. */
+    void testFailed(String test, String error) throws IOException {
+        for (String path : pathsIn(error)) {
+            if (stat(InspectedMachine.ROOT, path).isEmpty()) {
+                return;
+            }
+        }
+        problem(test + " fails: " + error);
+    }
+
+    /** Returns the state of a path, or nothing if the start provides it, or if looking at it would mount something. */
+    Optional<PreflightFacts.PathState> stat(String user, String path) throws IOException {
+        if (!path.startsWith("/")
+                || provided.covers(path)
+                || machine.mountOf(path)
+                        .filter(mount -> mount.type().equals("autofs"))
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        InspectedMachine.Resolved resolved = machine.stat(user, path);
+        return provided.covers(resolved.target()) ? Optional.empty() : Optional.of(resolved.state());
+    }
+
+    boolean require(String role, String path) throws IOException {
+        return require(role, path, InspectedMachine.ROOT);
+    }
+
+    /**
+     * Reports a path that does not exist, and returns whether it is there now.
+     *
+     * @param user the user whose access is compared with that on the service's node
+     */
+    boolean require(String role, String path, String user) throws IOException {
+        PreflightFacts.PathState state = stat(InspectedMachine.ROOT, path).orElse(null);
+        if (state == null) {
+            return false;
+        }
+        if (state.error().isEmpty()) {
+            compare(user, path);
+        } else if (missing.add(path)) {
+            problem(role + ' ' + path + " cannot be used: " + state.error());
+        }
+        return state.error().isEmpty();
+    }
+
+    /** Notes a path that is needed if the service's node has it. */
+    void compare(String user, String path) throws IOException {
+        if (paths.size() < MAX_PATHS && !VOLATILE.matcher(path).matches()) {
+            stat(user, path).ifPresent(paths::add);
+        }
+    }
+
+    /** Compares the paths in a command line or a script. Of a file that the service may create, only the directory counts. */
+    void compareMentioned(String user, String text) throws IOException {
+        for (String path : pathsIn(new SecretRedactor(List.of()).redact(text)).stream()
+                .limit(MAX_PATHS)
+                .toList()) {
+            PreflightFacts.PathState state =
+                    VOLATILE.matcher(path).matches() ? null : stat(user, path).orElse(null);
+            if (state != null) {
+                boolean isInput =
+                        INPUT_FILE.matcher(path).matches() || state.access().matches(".*[dx].*");
+                if (isInput || !isHome) {
+                    compare(user, path);
+                }
+                if (!isInput) {
+                    compare(user, parentOf(path));
+                }
+            }
+        }
+    }
+
+    /** Reports a user who does not exist, and returns the user to test with. */
+    String requireUser(String user) throws IOException {
+        if (user.isEmpty() || user.equals(InspectedMachine.ROOT)) {
+            return InspectedMachine.ROOT;
+        }
+        InspectedMachine.Outcome id = machine.run("id", "-u", "--", user);
+        if (id.status() == 0) {
+            userIds.put(user, id.output().strip());
+            return user;
+        }
+        if (!user.matches("\\d+")) {
+            problem("the user " + user + " does not exist");
+        }
+        return InspectedMachine.ROOT;
+    }
+
+    void requireInterface(String name) throws IOException {
+        LinkStates links = LinkStates.read();
+        if (!provided.hasUnknownNetwork || links.isUp(name)) {
+            links.problem(name).ifPresent(this::problem);
+        }
+    }
+
+    /** A bridge without ports has no carrier until its first guest starts. */
+    void requireBridge(String name) throws IOException {
+        if (!LinkStates.read().isUp(name)) {
+            requireInterface(name);
+        }
+    }
+
+    /** Notes a TCP port of the configuration. */
+    void listensOn(String host, int port) throws IOException {
+        ports.add(new PreflightFacts.Port("tcp", host, port, ""));
+        requireAddress(host);
+    }
+
+    /** Reports an address to which the service could not bind. */
+    void requireAddress(String host) throws IOException {
+        IpAddress address = IpAddress.parse(host);
+        if (address != null
+                && !host.matches("0\\.0\\.0\\.0|::|127\\..*")
+                && !provided.hasUnknownNetwork
+                && !provided.addresses.contains(address)
+                && NetworkInterfaces.addresses().stream()
+                        .noneMatch(each -> each.address().isSameAddress(address))
+                && !machine.read("/proc/sys/net/ipv" + (address.isV6() ? 6 : 4) + "/ip_nonlocal_bind")
+                        .startsWith("1")) {
+            problem("it listens on " + host
+                    + ", which neither this node nor an earlier service of its start order has");
+        }
+    }
+
+    PreflightFacts.Service result(String sid) {
+        boolean sharesData = provided.hasStorage()
+                || paths.stream()
+                        .flatMap(path -> machine.mountOf(path.mount()).stream())
+                        .anyMatch(mount -> NodeStorage.isSharedType(mount.type()));
+        return new PreflightFacts.Service(
+                sid,
+                publishable(problems),
+                publishable(untested),
+                paths.stream().filter(path -> !missing.contains(path.path())).toList(),
+                List.copyOf(components),
+                sharesData ? userIds : Map.of(),
+                List.copyOf(ports),
+                memoryKib,
+                memoryLimitKib,
+                startMs);
+    }
+
+    /** A program may quote a line of its configuration, and every local user can read the facts. */
+    private static List<String> publishable(Set<String> texts) {
+        return texts.stream()
+                .limit(MAX_TEXTS)
+                .map(SecretRedactor::redactForAnyUser)
+                .map(text -> text.length() > MAX_TEXT_LENGTH ? text.substring(0, MAX_TEXT_LENGTH) + "..." : text)
+                .toList();
+    }
+}

@@ -1,0 +1,137 @@
+package org.quorate.diagnosis.requirement;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.quorate.base.IpAddress;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.Resource;
+
+/** Inspects the agent of an OCF resource, and what its parameters name. */
+record OcfRequirements(Inspection inspection, Resource resource, String ocfRoot) {
+    /** With this line, the author of an agent allows its validation on any node at any time. */
+    static final String CONSENT = "# quorate: validate-all changes nothing";
+
+    /** The validation of other agents is not harmless: that of Dummy writes a file, and that of pgsql can edit the configuration. */
+    private static final Pattern HARMLESS_VALIDATION =
+            Pattern.compile("heartbeat:(Filesystem|IPaddr2|mysql|symlink|MailTo)");
+
+    private static final Pattern PROVIDES_NOTHING_ELSE = Pattern.compile(
+            "\\w+:(Filesystem|IPaddr2?|mysql|pgsql|nginx|apache|VirtualDomain|symlink|MailTo|Dummy|Delay|anything)");
+
+    /** The parameters can have passwords, so they do not appear on a command line. */
+    private static final String VALIDATE =
+            "while IFS= read -r variable; do export \"$variable\"; done; exec \"$0\" validate-all";
+
+    void inspect() throws IOException {
+        String agent = resource.options().agent();
+        String file = ocfRoot + "/resource.d/" + agent.replace(':', '/');
+        noteProvisions(agent);
+        if (inspection.require("the agent", file)
+                && new CommandRequirements(inspection)
+                        .program(file, InspectedMachine.ROOT)
+                        .isPresent()) {
+            if (!inspection.isHome) {
+                validate(agent, file);
+            }
+            knownNeeds(agent);
+            inspection.compareMentioned(
+                    InspectedMachine.ROOT,
+                    resource.options().parameters().entrySet().stream()
+                            .map(each -> each.getKey() + '=' + each.getValue())
+                            .collect(Collectors.joining("\n")));
+        }
+        boolean isOpaque = !PROVIDES_NOTHING_ELSE.matcher(agent).matches();
+        inspection.provided.hasUnknownStorage |= isOpaque;
+        inspection.provided.hasUnknownNetwork |= isOpaque;
+        new UnitUsage(inspection).measure(List.of("quorate-ocf@" + ServiceIds.name(resource.sid()) + ".service"));
+    }
+
+    private String parameter(String name, String otherwise) {
+        return resource.options().parameters().getOrDefault(name, otherwise);
+    }
+
+    private void noteProvisions(String agent) {
+        Map<String, String> parameters = resource.options().parameters();
+        switch (agent) {
+            case "heartbeat:Filesystem" ->
+                Optional.ofNullable(parameters.get("directory")).ifPresent(inspection.provided.mounts::add);
+            case "heartbeat:symlink" ->
+                Optional.ofNullable(parameters.get("link")).ifPresent(inspection.provided.createdPaths::add);
+            default ->
+                Optional.ofNullable(IpAddress.parse(parameter("ip", ""))).ifPresent(inspection.provided.addresses::add);
+        }
+    }
+
+    private void knownNeeds(String agent) throws IOException {
+        switch (agent) {
+            case "heartbeat:Filesystem" ->
+                new MountRequirements(inspection).inspect(parameter("device", ""), parameter("fstype", ""));
+            case "heartbeat:VirtualDomain" -> new LibvirtRequirements(inspection).inspect(parameter("config", ""));
+            case "heartbeat:pgsql" ->
+                inspection.require(
+                        "the data directory",
+                        parameter("pgdata", ""),
+                        inspection.requireUser(parameter("pgdba", "postgres")));
+            case "heartbeat:anything" ->
+                inspection.require(
+                        "the program", parameter("binfile", ""), inspection.requireUser(parameter("user", "")));
+            case "heartbeat:mysql" -> {
+                if (inspection
+                        .machine
+                        .stat(InspectedMachine.ROOT, "/usr/sbin/mariadbd")
+                        .state()
+                        .error()
+                        .isEmpty()) {
+                    new ConfigurationTests(inspection, InspectedMachine.ROOT)
+                            .mariadb(
+                                    "/usr/sbin/mariadbd",
+                                    List.of("--defaults-file=" + parameter("config", "/etc/mysql/my.cnf")),
+                                    parameter("datadir", "/var/lib/mysql"));
+                }
+            }
+            case "heartbeat:nginx" -> {
+                String program = parameter("httpd", "/usr/sbin/nginx");
+                if (inspection.require("the program", program)) {
+                    new ConfigurationTests(inspection, InspectedMachine.ROOT)
+                            .run(program, " -c " + parameter("configfile", "/etc/nginx/nginx.conf"));
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private void validate(String agent, String file) throws IOException {
+        String script = inspection.machine.read(file);
+        if (!HARMLESS_VALIDATION.matcher(agent).matches() && !script.contains(CONSENT)) {
+            if (!agent.matches("(heartbeat|pacemaker):.*") && script.contains("validate-all")) {
+                inspection.untested(
+                        "the validation of " + file + " is not run until that file has the line '" + CONSENT + "'");
+            }
+            return;
+        }
+        if (agent.equals("heartbeat:IPaddr2") && inspection.provided.hasUnknownNetwork) {
+            return;
+        }
+        List<String> variables = new ArrayList<>(List.of(
+                "OCF_ROOT=" + ocfRoot,
+                "OCF_RA_VERSION_MAJOR=1",
+                "OCF_RA_VERSION_MINOR=1",
+                "OCF_CHECK_LEVEL=0",
+                "HA_LOGFACILITY=none",
+                "OCF_RESOURCE_INSTANCE=" + ServiceIds.name(resource.sid()),
+                "OCF_RESOURCE_TYPE=" + ServiceIds.name(agent)));
+        resource.options().parameters().forEach((name, value) -> variables.add("OCF_RESKEY_" + name + '=' + value));
+        InspectedMachine.Outcome outcome =
+                inspection.machine.runWithInput(String.join("\n", variables) + '\n', "sh", "-c", VALIDATE, file);
+        if (outcome.status() != 0) {
+            List<String> reasons = Inspection.matches("ocf-exit-reason:(.+)", outcome.errors());
+            inspection.testFailed(
+                    "the validation of " + agent, reasons.isEmpty() ? outcome.complaint() : reasons.getLast());
+        }
+    }
+}

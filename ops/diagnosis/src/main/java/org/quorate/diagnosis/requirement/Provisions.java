@@ -1,0 +1,40 @@
+package org.quorate.diagnosis.requirement;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.base.IpAddress;
+
+/** What the start of a service and of its prerequisites brings along, and which a standby therefore need not have yet. */
+final class Provisions {
+    private static final Pattern SYSTEM_PATH = Pattern.compile("/(etc|usr|s?bin|lib)(/.*)?");
+
+    final Set<String> mounts = new HashSet<>();
+    final Set<String> createdPaths = new HashSet<>();
+    final Set<IpAddress> addresses = new HashSet<>();
+
+    /** Whether something activates storage of which the paths are not known, such as a pool or a volume group. */
+    boolean hasUnknownStorage;
+
+    /** Whether something sets up interfaces or addresses that are not known, such as those of a tunnel. */
+    boolean hasUnknownNetwork;
+
+    void addAll(Provisions other) {
+        mounts.addAll(other.mounts);
+        createdPaths.addAll(other.createdPaths);
+        addresses.addAll(other.addresses);
+        hasUnknownStorage |= other.hasUnknownStorage;
+        hasUnknownNetwork |= other.hasUnknownNetwork;
+    }
+
+    boolean hasStorage() {
+        return hasUnknownStorage || !mounts.isEmpty();
+    }
+
+    boolean covers(String path) {
+        return (hasUnknownStorage && !SYSTEM_PATH.matcher(path).matches())
+                || Stream.concat(mounts.stream(), createdPaths.stream())
+                        .anyMatch(top -> (path + '/').startsWith(top.replaceFirst("/*$", "/")));
+    }
+}

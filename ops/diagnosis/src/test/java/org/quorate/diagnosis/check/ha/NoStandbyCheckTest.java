@@ -1,0 +1,25 @@
+package org.quorate.diagnosis.check.ha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.diagnosis.check.ha.FakePreflight.forecast;
+import static org.quorate.diagnosis.check.ha.FakePreflight.ready;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.preflight.Obstacle;
+
+class NoStandbyCheckTest {
+    @Test
+    void eachOtherNodeIsExplained() {
+        FakeClusterFacts cluster =
+                ready().all("/preflight/placements/0/to", "").all("/preflight/placements/0/allowed", List.of());
+        assertThat(cluster.first(new NoStandbyCheck(), Severity.WARNING).evidence())
+                .containsExactly("no other node can take it: a strict rule forbids pvhp1; a strict rule forbids pvhp2");
+        cluster.all("/preflight/placements/0/allowed", List.of("pvhp2"))
+                .all(FakeHaCluster.STATE + "nodes/1/maintenance", true);
+        assertThat(forecast(cluster).byService(Obstacle.Kind.PLACEMENT).toString())
+                .contains("pvhp2 is in maintenance");
+    }
+}

@@ -1,0 +1,78 @@
+package org.quorate.diagnosis.probe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.fact.PreflightFacts;
+
+class PreflightProbeTest {
+    private static final PreflightFacts FACTS = new PreflightFacts(List.of(), List.of(), List.of());
+
+    private final AtomicLong nanos = new AtomicLong();
+    private final AtomicInteger passes = new AtomicInteger();
+    private final PreflightProbe probe = new PreflightProbe(new ProbeClock(nanos::get, () -> 1));
+    private final CountDownLatch release = new CountDownLatch(1);
+
+    private void elapse(int seconds) {
+        nanos.addAndGet(Duration.ofSeconds(seconds).toNanos());
+    }
+
+    private int passesAfterReading(String inputs, int seconds) throws IOException {
+        probe.read(
+                inputs,
+                () -> {
+                    passes.incrementAndGet();
+                    elapse(seconds);
+                    return FACTS;
+                },
+                ProbeDeadline.of(Duration.ofMinutes(1)));
+        return passes.get();
+    }
+
+    private PreflightFacts readWhileHanging() throws IOException {
+        return probe.read(
+                "a",
+                () -> {
+                    passes.incrementAndGet();
+                    release.await();
+                    return FACTS;
+                },
+                ProbeDeadline.fixed(Duration.ofMillis(10)));
+    }
+
+    @Test
+    void aResultIsReusedUntilItIsOldOrTheClusterChanges() throws IOException {
+        assertThat(passesAfterReading("a", 0)).isEqualTo(1);
+        assertThat(passesAfterReading("a", 0)).isEqualTo(1);
+        assertThat(passesAfterReading("b", 0)).isEqualTo(2);
+        elapse(5);
+        assertThat(passesAfterReading("b", 0)).isEqualTo(3);
+    }
+
+    @Test
+    void aPassThatBeginsToHangIsUnknownAndIsNotStartedTwice() throws IOException {
+        passesAfterReading("a", 0);
+        elapse(5);
+        assertThatThrownBy(this::readWhileHanging).isInstanceOf(ProbeDeadline.DeadlineExceededException.class);
+        assertThatThrownBy(this::readWhileHanging).isInstanceOf(ProbeDeadline.DeadlineExceededException.class);
+        release.countDown();
+        assertThat(passesAfterReading("a", 0)).isEqualTo(2);
+    }
+
+    @Test
+    void theResultOfASlowPassStandsInForThreeMinutes() throws IOException {
+        passesAfterReading("a", 4);
+        elapse(179);
+        assertThat(readWhileHanging().superseded()).isTrue();
+        elapse(1);
+        assertThatThrownBy(this::readWhileHanging).isInstanceOf(ProbeDeadline.DeadlineExceededException.class);
+        release.countDown();
+    }
+}

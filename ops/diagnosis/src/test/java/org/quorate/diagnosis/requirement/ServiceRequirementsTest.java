@@ -1,0 +1,210 @@
+package org.quorate.diagnosis.requirement;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.diagnosis.fact.PreflightFacts;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.Section;
+import org.quorate.ha.placement.RrdFigures;
+import org.quorate.host.Subprocess;
+
+/** Inspects real files with the real programs. Only systemd and the files of /etc/pve are fakes. */
+class ServiceRequirementsTest {
+    @TempDir
+    Path directory;
+
+    private final Map<String, String> units = new HashMap<>();
+    private final Map<String, String> files = new HashMap<>(Map.of(
+            "storage.cfg",
+            """
+            rbd: ceph
+
+            nfs: down
+
+            nfs: full
+
+            nfs: elsewhere
+            \tnodes a,c
+
+            zfspool: tank
+
+            lvmthin: thin
+            """,
+            "replication.cfg",
+            "local: 100-0\n\ttarget b\n",
+            "mapping/pci.cfg",
+            "gpu\n\tmap id=1:2,node=a\n\nnic\n\tmap node=b,path=1\n"));
+
+    private Subprocess.ProcessResult run(List<String> words, byte[] input) throws IOException {
+        if (words.getLast().equals("/hangs")) {
+            throw new IOException("it hangs");
+        }
+        if (words.contains("systemctl") || words.contains("ldd")) {
+            String shown = words.stream()
+                    .dropWhile(word -> !word.equals("--"))
+                    .skip(1)
+                    .map(unit -> "Id=" + unit + '\n' + units.getOrDefault(unit, "LoadState=not-found")
+                            + "\nLoadState=loaded\nActiveState=inactive")
+                    .collect(Collectors.joining("\n\n"));
+            return new Subprocess.ProcessResult(0, shown.getBytes(UTF_8), "");
+        }
+        return Subprocess.run(Subprocess.builder(words), input);
+    }
+
+    private ServiceRequirements pass() throws IOException {
+        String rrd =
+                "pve2-node/b:1\npve2-storage/b/ceph:1:9:1\npve2-storage/b/full:1:9:9\npve2-storage/b/tank:1:9:1\npve2-storage/b/thin:1:9:1";
+        return new ServiceRequirements(
+                this::run,
+                "b",
+                path -> files.getOrDefault(path, ""),
+                new RrdFigures(rrd, Set.of(), Map.of()),
+                List.of("systemd:app.service"));
+    }
+
+    private PreflightFacts.Service unit(String properties) throws IOException {
+        units.put("app.service", properties);
+        return pass().inspect(Resource.of(Section.of("systemd", "app.service"), null), "a");
+    }
+
+    private static String command(String phase, String line) {
+        return phase + "Ex={ path=" + line.split(" ", 2)[0] + " ; argv[]=" + line + " ; flags= ; status=0/0 }";
+    }
+
+    private Path script(String name, String text) throws IOException {
+        Path file = directory.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.setPosixFilePermissions(
+                Files.writeString(file, text), PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    private static void assertProblem(PreflightFacts.Service result, String expected) {
+        assertThat(result.untested()).isEmpty();
+        assertThat(result.problems())
+                .hasSize(expected.equals("none") ? 0 : 1)
+                .allMatch(text -> text.contains(expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            LoadState=masked | cannot load app.service (masked)
+            Requires=gone.service | cannot load gone.service (not-found)
+            Wants=gone.service | none
+            User=no-such-user | the user no-such-user does not exist
+            Group=no-such-group | the group no-such-group does not exist
+            EnvironmentFiles=/no/env (ignore_errors=no) | /no/env cannot be used: No such file
+            EnvironmentFiles=/no/env (ignore_errors=yes) | none
+            WorkingDirectory=/no/home | the working directory /no/home
+            WorkingDirectory=!/no/home | none
+            WorkingDirectory=/var/lib/no-app~StateDirectory=no-app | none
+            """)
+    void aUnitNeedsWhatItDeclares(String properties, String expected) throws IOException {
+        assertProblem(unit(properties.replace('~', '\n')), expected);
+    }
+
+    @Test
+    void programsAreExaminedButNeverRun() throws IOException {
+        Path wrapper = script("nginx", "#!/bin/sh\n: >$0.ran\n");
+        assertProblem(unit(command("ExecStartPre", wrapper + " -t")), "none");
+        assertThat(directory.resolve("nginx.ran")).doesNotExist();
+        assertProblem(unit(command("ExecStart", "no-such-program")), "is not installed");
+        assertProblem(unit(command("ExecStart", "/etc/passwd")), "is not executable");
+        assertProblem(
+                unit(command("ExecStart", script("app", "#!/no/python\n").toString())), "the interpreter /no/python");
+    }
+
+    @Test
+    void whatAnEarlierServiceMountsNeedNotBeThere() throws IOException {
+        Path link = Files.createSymbolicLink(directory.resolve("link"), Path.of("/no/data/app"));
+        units.put("app.service", "WorkingDirectory=" + link + "\nReadWritePaths=/no/data/log /no/database");
+        ServiceRequirements pass = pass();
+        pass.inspect(
+                Resource.of(
+                        Section.of("ocf", "data")
+                                .with("agent", "heartbeat:Filesystem")
+                                .with("params", "directory=/no/data/"),
+                        null),
+                "a");
+        assertProblem(
+                pass.inspect(Resource.of(Section.of("systemd", "app.service").with("after", "ocf:data"), null), "a"),
+                "/no/database");
+    }
+
+    @Test
+    void aTestThatHangsIsNeitherPassedNorFailed() throws IOException {
+        PreflightFacts.Service result = unit("WorkingDirectory=/hangs");
+        assertThat(result.problems()).isEmpty();
+        assertThat(result.untested()).containsExactly("the inspection has not finished: it hangs");
+    }
+
+    private PreflightFacts.Service agent(String comment) throws IOException {
+        script(
+                "resource.d/own/app",
+                "#!/bin/sh\n" + comment
+                        + "\n: >$0.ran; [ $1 = validate-all ] && echo ocf-exit-reason:bad password=$OCF_RESKEY_word >&2; exit 6\n");
+        Inspection inspection = new Inspection(new InspectedMachine(this::run), false);
+        new OcfRequirements(
+                        inspection,
+                        Resource.of(
+                                Section.of("ocf", "app")
+                                        .with("agent", "own:app")
+                                        .with("params", "word=hush"),
+                                null),
+                        directory.toString())
+                .inspect();
+        return inspection.result("ocf:app");
+    }
+
+    @Test
+    void anUnknownAgentIsValidatedOnlyWithItsConsent() throws IOException {
+        assertThat(agent("").untested()).singleElement().asString().contains(OcfRequirements.CONSENT);
+        assertThat(directory.resolve("resource.d/own/app.ran")).doesNotExist();
+        assertProblem(agent(OcfRequirements.CONSENT), "the validation of own:app fails: bad password=(hidden)");
+    }
+
+    @Test
+    void anAddressNeedsItsInterface() throws IOException {
+        assertProblem(
+                pass().inspect(Resource.of(Section.of("ip", "192.0.2.9").with("interface", "no-such0"), null), "a"),
+                "no-such0 does not exist");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            scsi0: ceph:vm-100-disk-0,size=8G | none
+            scsi0: tank:vm-100-disk-0 | none
+            ide2: none,media=cdrom | none
+            ide2: thin:vm-100-cloudinit,media=cdrom | none
+            unused0: thin:vm-100-disk-0 | none
+            hostpci0: mapping=nic | none
+            usb0: spice | none
+            scsi0: thin:vm-100-disk-0 | neither on shared storage nor replicated
+            scsi0: size=8G,file=down:100/a.raw | down is not active
+            scsi0: full:100/a.raw | full is full
+            scsi0: elsewhere:100/a.raw | does not enable the storage elsewhere
+            scsi1: /dev/disk/by-id/no-such | /dev/disk/by-id/no-such cannot be used
+            net0: virtio=02:00:00:00:00:01,bridge=no-such0 | no-such0 does not exist
+            hostpci0: 0000:01:00.0 | a local device of a
+            hostpci0: mapping=gpu | the mapping gpu has no device
+            """)
+    void aGuestNeedsItsStorageBridgesAndDevices(String line, String expected) throws IOException {
+        files.put("nodes/a/qemu-server/100.conf", "memory: 2048\n" + line + "\n\n[snapshot]\nscsi9: gone:disk\n");
+        PreflightFacts.Service result = pass().inspect(Resource.of(Section.of("vm", "100"), "a"), "a");
+        assertProblem(result, expected);
+        assertThat(result.memoryKib()).isEqualTo(2 << 20);
+    }
+}
