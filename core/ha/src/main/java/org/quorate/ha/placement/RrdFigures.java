@@ -83,7 +83,9 @@ public final class RrdFigures {
         return !record("pve-node-9.0/", "pve2-node/", node).isEmpty();
     }
 
-    /** Returns the used fraction of a storage, which is 0 if it has no size, or nothing unless it is active on the node. */
+    /**
+     * Returns the used fraction of a storage, which is 0 if it has no size, or nothing unless it is active on the node.
+     */
     public Optional<Double> storageUse(String node, String storage) {
         List<String> fields = record("pve-storage-9.0/", "pve2-storage/", node + '/' + storage);
         double total = number(field(fields, STORAGE_TOTAL));

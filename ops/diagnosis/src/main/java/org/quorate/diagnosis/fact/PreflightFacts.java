@@ -19,7 +19,9 @@ public record PreflightFacts(
         this(placements, services, listeners, false);
     }
 
-    /** Returns whether a node was still inspecting its services when it answered, so that asking again is worthwhile. */
+    /**
+     * Returns whether a node was still inspecting its services when it answered, so that asking again is worthwhile.
+     */
     public static boolean arePendingOn(NodeFacts node) {
         PreflightFacts facts = node.preflight();
         return facts != null

@@ -64,7 +64,9 @@ final class EarlierFailures {
                         + " ago, and has not run since: " + cause(last));
     }
 
-    /** The event has only systemd's or the master's words. The program's own are in the journal, or in another event. */
+    /**
+     * The event has only systemd's or the master's words. The program's own are in the journal, or in another event.
+     */
     private String cause(Dated failure) {
         HaFacts.Event event = failure.event();
         Stream<String> journal = ha.local(event.node()).instance(event.service()).stream()

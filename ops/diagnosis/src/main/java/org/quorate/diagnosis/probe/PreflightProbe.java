@@ -24,7 +24,9 @@ final class PreflightProbe {
     /** A pause is this many times as long as the pass before it would have taken without an overload. */
     private static final int PAUSE_FACTOR = 3;
 
-    /** If a faster pass is followed by one that is late, something has begun to hang, and its result no longer holds. */
+    /**
+     * If a faster pass is followed by one that is late, something has begun to hang, and its result no longer holds.
+     */
     private static final Duration SLOW_PASS = Duration.ofSeconds(1);
 
     /** Up to this age, the result of a slow pass stands in for the next one. */

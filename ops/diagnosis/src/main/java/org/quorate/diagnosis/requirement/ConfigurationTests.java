@@ -29,7 +29,10 @@ record ConfigurationTests(Inspection inspection, String starter) {
     private static final String PLUGIN_OPTION =
             ".*'(server.audit|simple.password|cracklib|query.response|sql.error|spider|rocksdb|connect|s3|pam)[_=-].*";
 
-    /** Runs the test of a unit's program, if it has one. Of the command line, it takes only what selects the configuration. */
+    /**
+     * Runs the test of a unit's program, if it has one. Of the command line, it takes only what selects the
+     * configuration.
+     */
     void run(String program, String line) throws IOException {
         if (!KNOWN_DIRECTORY.matcher(Inspection.parentOf(program)).matches()) {
             return;
@@ -76,7 +79,9 @@ record ConfigurationTests(Inspection inspection, String starter) {
         return Optional.of(outcome.output());
     }
 
-    /** With -s, nginx stops after parsing, before it creates its logs and binds its ports. With -T, it sends no signal. */
+    /**
+     * With -s, nginx stops after parsing, before it creates its logs and binds its ports. With -T, it sends no signal.
+     */
     private void nginx(String program, List<String> options) throws IOException {
         String text = test("nginx", starter, List.of(program, "-T", "-q", "-s", "reopen", "-e", "stderr"), options)
                 .orElse("")
@@ -112,7 +117,9 @@ record ConfigurationTests(Inspection inspection, String starter) {
         }
     }
 
-    /** Inspects a cluster of Debian's postgresql-common. {@code postgres -C} exits before it locks the data directory. */
+    /**
+     * Inspects a cluster of Debian's postgresql-common. {@code postgres -C} exits before it locks the data directory.
+     */
     private void postgresql(String version, String directory) throws IOException {
         String user = inspection.requireUser("postgres");
         String top = "/usr/lib/postgresql/" + version;
@@ -182,7 +189,8 @@ record ConfigurationTests(Inspection inspection, String starter) {
     }
 
     /**
-     * Inspects MariaDB. Its help checks all options, but also writes into the data directory, so it gets none and no rights.
+     * Inspects MariaDB. Its help checks all options, but also writes into the data directory, so it gets none and no
+     * rights.
      *
      * @param dataDirectory empty unless it overrides that of the configuration
      */

@@ -24,7 +24,9 @@ record DockerRequirements(Inspection inspection) {
         }
     }
 
-    /** systemctl does not show quotes, so the name may be a misread word. It counts only if the service's node has it. */
+    /**
+     * systemctl does not show quotes, so the name may be a misread word. It counts only if the service's node has it.
+     */
     private void compare(String kind, String name) throws IOException {
         String what = "the Docker " + kind + ' ' + name;
         // A request on its socket would start the daemon.

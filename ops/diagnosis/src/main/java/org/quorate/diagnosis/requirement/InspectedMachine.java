@@ -29,12 +29,16 @@ final class InspectedMachine {
             exec stat -f -c '%S %b %f %a %c %d' -- "$0"
             """;
 
+    /** Matches warnings, HAProxy's continuation lines, Apache's remark about its name, and nginx's summary. */
+    private static final Pattern NO_ERROR =
+            Pattern.compile("(?i)\\[(warn|warning|notice|note)]|INFO: |^ +\\| |^AH00558| test failed$");
+
     /** The result of a program. */
     record Outcome(int status, String output, String errors) {
         /** Returns the first lines of its error output that are not mere warnings. */
         String complaint() {
             String text = errors.lines()
-                    .filter(line -> !line.matches("(?i).*(\\[(warn|warning|notice|note)]|INFO: | test failed$).*"))
+                    .filter(NO_ERROR.asPredicate().negate())
                     .limit(2)
                     .map(line -> line.replaceFirst("^\\d{4}[-/][-/\\d]+ +[\\d:.]+ (\\w+ (\\[\\d+] )?)?", "")
                             .replaceFirst(" \\d+#\\d+:", "")
@@ -68,7 +72,9 @@ final class InspectedMachine {
         return runAs(ROOT, List.of(words));
     }
 
-    /** This uses setpriv, because a session of su would count as a service's escaped work, and cost the node a reset. */
+    /**
+     * This uses setpriv, because a session of su would count as a service's escaped work, and cost the node a reset.
+     */
     Outcome runAs(String user, List<String> command) throws IOException {
         List<String> words = new ArrayList<>();
         if (!user.equals(ROOT)) {
@@ -88,7 +94,9 @@ final class InspectedMachine {
         return execute(limited(List.of(words)), input);
     }
 
-    /** The runner's own limit is not enough: this process may exit first, and may lack the right to kill another user's. */
+    /**
+     * The runner's own limit is not enough: this process may exit first, and may lack the right to kill another user's.
+     */
     private static List<String> limited(List<String> command) {
         return Stream.concat(Stream.of("timeout", "--signal=KILL", "60"), command.stream())
                 .toList();

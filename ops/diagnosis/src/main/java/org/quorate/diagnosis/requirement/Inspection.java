@@ -136,7 +136,10 @@ final class Inspection {
         }
     }
 
-    /** Compares the paths in a command line or a script. Of a file that the service may create, only the directory counts. */
+    /**
+     * Compares the paths in a command line or a script. Of a file that the service may create, only the directory
+     * counts.
+     */
     void compareMentioned(String user, String text) throws IOException {
         for (String path : pathsIn(new SecretRedactor(List.of()).redact(text)).stream()
                 .limit(MAX_PATHS)

@@ -16,7 +16,10 @@ record OcfRequirements(Inspection inspection, Resource resource, String ocfRoot)
     /** With this line, the author of an agent allows its validation on any node at any time. */
     static final String CONSENT = "# quorate: validate-all changes nothing";
 
-    /** The validation of other agents is not harmless: that of Dummy writes a file, and that of pgsql can edit the configuration. */
+    /**
+     * The validation of other agents is not harmless: that of Dummy writes a file, and that of pgsql can edit the
+     * configuration.
+     */
     private static final Pattern HARMLESS_VALIDATION =
             Pattern.compile("heartbeat:(Filesystem|IPaddr2|mysql|symlink|MailTo)");
 
@@ -45,9 +48,9 @@ record OcfRequirements(Inspection inspection, Resource resource, String ocfRoot)
                             .map(each -> each.getKey() + '=' + each.getValue())
                             .collect(Collectors.joining("\n")));
         }
-        boolean isOpaque = !PROVIDES_NOTHING_ELSE.matcher(agent).matches();
-        inspection.provided.hasUnknownStorage |= isOpaque;
-        inspection.provided.hasUnknownNetwork |= isOpaque;
+        if (!PROVIDES_NOTHING_ELSE.matcher(agent).matches()) {
+            inspection.provided.addAll(Provisions.unknown());
+        }
         new UnitUsage(inspection).measure(List.of("quorate-ocf@" + ServiceIds.name(resource.sid()) + ".service"));
     }
 

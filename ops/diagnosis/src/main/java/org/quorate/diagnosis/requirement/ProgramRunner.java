@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.util.List;
 import org.quorate.host.Subprocess;
 
-/** Runs the child processes of an inspection. Files that a service names are touched only by these, because they may hang. */
+/**
+ * Runs the child processes of an inspection. Files that a service names are touched only by these, because they may
+ * hang.
+ */
 @FunctionalInterface
 public interface ProgramRunner {
     /**

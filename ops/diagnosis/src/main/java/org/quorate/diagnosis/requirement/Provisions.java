@@ -6,7 +6,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.base.IpAddress;
 
-/** What the start of a service and of its prerequisites brings along, and which a standby therefore need not have yet. */
+/**
+ * What the start of a service and of its prerequisites brings along, and which a standby therefore need not have yet.
+ */
 final class Provisions {
     private static final Pattern SYSTEM_PATH = Pattern.compile("/(etc|usr|s?bin|lib)(/.*)?");
 
@@ -19,6 +21,14 @@ final class Provisions {
 
     /** Whether something sets up interfaces or addresses that are not known, such as those of a tunnel. */
     boolean hasUnknownNetwork;
+
+    /** Stands for a service that may provide anything, so that those after it are not blamed for lacking that. */
+    static Provisions unknown() {
+        Provisions anything = new Provisions();
+        anything.hasUnknownStorage = true;
+        anything.hasUnknownNetwork = true;
+        return anything;
+    }
 
     void addAll(Provisions other) {
         mounts.addAll(other.mounts);

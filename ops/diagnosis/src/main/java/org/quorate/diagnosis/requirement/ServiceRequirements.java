@@ -76,8 +76,7 @@ public final class ServiceRequirements {
     public PreflightFacts.Service inspect(Resource resource, String home) {
         Inspection inspection = new Inspection(machine, home.equals(node));
         resource.options().after().stream()
-                .map(provisions::get)
-                .filter(Objects::nonNull)
+                .map(sid -> provisions.getOrDefault(sid, Provisions.unknown()))
                 .forEach(inspection.provided::addAll);
         provisions.put(resource.sid(), inspection.provided);
         try {
@@ -88,9 +87,7 @@ public final class ServiceRequirements {
             }
         } catch (IOException e) {
             inspection.untested("the inspection has not finished: " + e.getMessage());
-            // The services after it must not be blamed for lacking what it may provide.
-            inspection.provided.hasUnknownStorage = true;
-            inspection.provided.hasUnknownNetwork = true;
+            inspection.provided.addAll(Provisions.unknown());
         }
         return inspection.result(resource.sid());
     }

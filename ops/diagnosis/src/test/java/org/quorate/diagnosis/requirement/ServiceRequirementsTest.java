@@ -145,6 +145,20 @@ class ServiceRequirementsTest {
     }
 
     @Test
+    void aStoppedPrerequisiteMayProvideAnythingButSystemFiles() throws IOException {
+        units.put("app.service", "ReadWritePaths=/no/data /etc/no-app");
+        assertProblem(
+                pass().inspect(Resource.of(Section.of("systemd", "app.service").with("after", "ocf:data"), null), "a"),
+                "/etc/no-app");
+    }
+
+    @Test
+    void aQuotedErrorLeavesWarningsOut() {
+        String errors = "[WARNING] (1) : missing timeouts\n   | While not invalid\n   | ...\n[ALERT] unknown keyword";
+        assertThat(new InspectedMachine.Outcome(1, "", errors).complaint()).isEqualTo("[ALERT] unknown keyword");
+    }
+
+    @Test
     void aTestThatHangsIsNeitherPassedNorFailed() throws IOException {
         PreflightFacts.Service result = unit("WorkingDirectory=/hangs");
         assertThat(result.problems()).isEmpty();
