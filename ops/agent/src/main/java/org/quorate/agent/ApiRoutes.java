@@ -3,11 +3,9 @@ package org.quorate.agent;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.quorate.agent.acts.DashboardActionHandler;
 import org.quorate.agent.alerts.linux.AlertService;
@@ -93,7 +91,7 @@ final class ApiRoutes {
             ClusterCredentials credentials,
             RequestAuthenticator authenticator,
             LoginHandler logins,
-            BiFunction<Duration, Duration, NodeFacts> own,
+            FactsResponse.Source own,
             AlertService alerts) {
         this.managedHost = managedHost;
         this.log = log;
@@ -103,7 +101,7 @@ final class ApiRoutes {
         this.alerts = alerts;
         this.facts = new FactsResponse(own);
         this.acts = new DashboardActionHandler(
-                () -> own.apply(NodeFactsCollector.USUAL_BUDGET, Patience.DEFAULT_LIMIT), log);
+                () -> own.gather(NodeFactsCollector.USUAL_BUDGET, Patience.DEFAULT_LIMIT, false), log);
         this.api = new ClusterApi(managedHost, log);
     }
 
@@ -229,7 +227,9 @@ final class ApiRoutes {
     private byte[][] facts(Exchange exchange) throws IOException {
         requireAccessToFacts(exchange);
         byte[][] body = facts.enveloped(
-                exchange.header(FactsResponse.BUDGET_HEADER), exchange.header(FactsResponse.LIMIT_HEADER));
+                exchange.header(FactsResponse.BUDGET_HEADER),
+                exchange.header(FactsResponse.LIMIT_HEADER),
+                Boolean.parseBoolean(exchange.header(FactsResponse.ROUTINE_HEADER)));
         String challenge = exchange.header(FactsProof.CHALLENGE_HEADER);
         if (!challenge.isEmpty()) {
             facts.proof(challenge, exchange.localAddress(), body)

@@ -60,8 +60,8 @@ public final class ApiService {
         HeapShrinker heap = HeapShrinker.permitting(16, 2);
         ReloadedSettings settings = new ReloadedSettings(ApiSettings.FILE, log, problems);
         NodeFactsCollector collector = new NodeFactsCollector(NodePaths.machine());
-        AlertService alerts =
-                new AlertService(new RealClusterFactsCollector(collector, RealClusterFactsCollector.Reach.HTTPS), log);
+        AlertService alerts = new AlertService(
+                new RealClusterFactsCollector(collector, RealClusterFactsCollector.Reach.ROUTINE), log);
         HttpsListeners listeners = listeners(collector, alerts, settings, log, problems);
         RollingRunner rolling = new RollingRunner(LinuxManagedHost.INSTANCE, new DoctorInspector(collector), log);
         NodeReconciler nodeReconciler = new NodeReconciler(LinuxManagedHost.INSTANCE, rolling::run, log);

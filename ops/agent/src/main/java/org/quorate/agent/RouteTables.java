@@ -2,9 +2,7 @@ package org.quorate.agent;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.time.Duration;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -20,6 +18,7 @@ import org.quorate.agent.metrics.MetricsHandler;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.probe.NodeFactsCollector;
 import org.quorate.diagnosis.transport.ClusterFactsCollector;
+import org.quorate.diagnosis.transport.FactsResponse;
 import org.quorate.host.ApiSettings;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.host.ManagedHost;
@@ -42,11 +41,7 @@ final class RouteTables {
             Consumer<String> failedLogins) {}
 
     /** Returns the router of the service. */
-    static Router withApi(
-            Machine machine,
-            ClusterFactsCollector cluster,
-            BiFunction<Duration, Duration, NodeFacts> own,
-            AlertService alerts)
+    static Router withApi(Machine machine, ClusterFactsCollector cluster, FactsResponse.Source own, AlertService alerts)
             throws IOException {
         ClusterCredentials credentials = new ClusterCredentials(machine.host);
         LoginGate gate = new LoginGate(machine.host.time(), machine.nodes, machine.failedLogins);
@@ -62,7 +57,8 @@ final class RouteTables {
                                 authenticator::mayRead,
                                 true,
                                 cluster,
-                                () -> own.apply(NodeFactsCollector.USUAL_BUDGET, NodeFactsCollector.SCRAPE_LIMIT)))
+                                () -> own.gather(
+                                        NodeFactsCollector.USUAL_BUDGET, NodeFactsCollector.SCRAPE_LIMIT, false)))
                 .toList());
     }
 

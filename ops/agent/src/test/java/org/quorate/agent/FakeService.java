@@ -72,7 +72,7 @@ final class FakeService implements HostClock, RootAccount {
                 _ -> {
                     throw new AssertionError("no request here opens the stream");
                 },
-                (_, _) -> facts,
+                (_, _, _) -> facts,
                 new AlertService(
                         _ -> {
                             throw new AssertionError("there is no target");

@@ -19,6 +19,15 @@ class ServiceProblemFileTest {
     }
 
     @Test
+    void failingAlertsHideNoLaterProblem() {
+        ServiceProblemFile file = ServiceProblemFile.in(directory, "unit");
+        file.publish(ServiceProblem.ALERTS_FAILING, "target");
+        assertThat(read(file).orElseThrow().text()).isEqualTo("target");
+        file.publish(ServiceProblem.CANNOT_LISTEN, "port");
+        assertThat(read(file).orElseThrow().text()).isEqualTo("port");
+    }
+
+    @Test
     void showsTheOldestProblemUntilItIsCleared() {
         ServiceProblemFile file = ServiceProblemFile.in(directory, "unit");
         file.publish("first", "two\nlines");

@@ -206,8 +206,8 @@ class AlertSimulationTest {
             all += sent.size();
             distinct += sent.stream().map(Alert::id).distinct().count();
         }
-        System.out.println(all - distinct + " duplicates of " + distinct + " alerts");
-        assertThat(all - distinct).isLessThan(distinct / 5);
+
+        assertThat(all - distinct).as("duplicates of %d alerts", distinct).isLessThan(distinct / 5);
     }
 
     /** Asserts that every event arrives and every finding ends as cleared, and returns all deliveries. */

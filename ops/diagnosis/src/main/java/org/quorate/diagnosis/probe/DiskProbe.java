@@ -24,12 +24,23 @@ final class DiskProbe {
     private static final String FILE = ".doctor";
     private static final long QUICK_MS = 500;
     private static final Duration PAUSE = Duration.ofSeconds(10);
+
+    /** Routine examinations never end, and must not wear out a memory card. */
+    private static final Duration ROUTINE_PAUSE = Duration.ofHours(1);
+
     private static final String PROBE = "dd if=/dev/zero of=\"$0\" bs=512 count=1 conv=fsync; rm -f \"$0\"; exit 0";
     private static final Pattern TOOK = Pattern.compile("copied, ([0-9.e-]+) s");
     private static final Pattern FAILED = Pattern.compile("(?m)^dd: .*: (.+)$");
     private static final Pattern STATE_FILE = Pattern.compile("config\\.db|changes|ringid_\\d+");
 
     private record Tried(long beganNanos, long syncMs, String error, ProbeDeadline holds) {
+        boolean sufficesForRoutine() {
+            return syncMs >= 0
+                    && syncMs < QUICK_MS
+                    && error.isEmpty()
+                    && System.nanoTime() - beganNanos < ROUTINE_PAUSE.toNanos();
+        }
+
         static Tried stillWaiting(long beganNanos) {
             return new Tried(
                     beganNanos, (System.nanoTime() - beganNanos) / 1_000_000, "", ProbeDeadline.fixed(Duration.ZERO));
@@ -37,11 +48,21 @@ final class DiskProbe {
     }
 
     private final Map<Path, Tried> tried = new ConcurrentHashMap<>();
+    private final Duration pause;
 
-    List<DiskFacts> read(List<Path> directories, ProbeDeadline probeDeadline) throws IOException {
+    DiskProbe() {
+        this(PAUSE);
+    }
+
+    DiskProbe(Duration pause) {
+        this.pause = pause;
+    }
+
+    List<DiskFacts> read(List<Path> directories, boolean isRoutine, ProbeDeadline probeDeadline) throws IOException {
         List<Future<DiskFacts>> asked = directories.stream()
                 .filter(Files::isDirectory)
-                .map(directory -> ProbeDeadline.begin("disk", () -> disk(directory, probeDeadline.less(150))))
+                .map(directory ->
+                        ProbeDeadline.begin("disk", () -> disk(directory, isRoutine, probeDeadline.less(150))))
                 .toList();
         List<DiskFacts> disks = new ArrayList<>();
         for (Future<DiskFacts> disk : asked) {
@@ -80,12 +101,12 @@ final class DiskProbe {
         return UnixAccounts.effectiveUser() == 0;
     }
 
-    private DiskFacts disk(Path directory, ProbeDeadline probeDeadline) throws IOException {
+    private DiskFacts disk(Path directory, boolean isRoutine, ProbeDeadline probeDeadline) throws IOException {
         DiskFacts disk = measure(directory);
         if (disk.readOnly() || disk.freeBytes() == 0 || !(isRoot() || Files.isWritable(directory))) {
             return disk;
         }
-        Tried write = write(directory, probeDeadline);
+        Tried write = write(directory, isRoutine, probeDeadline);
         return new DiskFacts(
                 disk.directory(),
                 disk.mount(),
@@ -98,10 +119,10 @@ final class DiskProbe {
                 write.error);
     }
 
-    private Tried write(Path directory, ProbeDeadline probeDeadline) throws IOException {
+    private Tried write(Path directory, boolean isRoutine, ProbeDeadline probeDeadline) throws IOException {
         Tried last = tried.get(directory);
         Path probe = directory.resolve(FILE);
-        if (last != null && !last.holds.isOver()) {
+        if (last != null && (!last.holds.isOver() || (isRoutine && last.sufficesForRoutine()))) {
             return last;
         }
         if (last != null && ProbeSubprocess.isStuckOn(probe.toString())) {
@@ -124,7 +145,7 @@ final class DiskProbe {
                     beganNanos,
                     syncMs,
                     error,
-                    ProbeDeadline.fixed(syncMs < QUICK_MS && error.isEmpty() ? PAUSE : Duration.ZERO));
+                    ProbeDeadline.fixed(syncMs < QUICK_MS && error.isEmpty() ? pause : Duration.ZERO));
         } catch (ProbeDeadline.DeadlineExceededException hangs) {
             // A program that was only short of CPU time does not sleep on after SIGKILL. Asking the file system how far
             // it has come could hang this thread too.

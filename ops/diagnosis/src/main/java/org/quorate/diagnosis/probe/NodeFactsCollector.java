@@ -73,12 +73,17 @@ public final class NodeFactsCollector {
      * impatient caller cannot spoil the result for others.
      */
     public NodeFacts gather(Duration budget, Duration limit) {
-        return gather(budget, limit, new ConfigFileProbe(nodePaths));
+        return gather(budget, limit, false);
+    }
+
+    /** Does the same. A routine collection, which nobody has asked for, writes to a healthy disk only once an hour. */
+    public NodeFacts gather(Duration budget, Duration limit, boolean isRoutine) {
+        return gather(budget, limit, isRoutine, new ConfigFileProbe(nodePaths));
     }
 
     /** Does the same for a caller that also needs corosync.conf, so that the file is parsed once. */
-    public NodeFacts gather(Duration budget, Duration limit, ConfigFileProbe conf) {
-        Run run = joinOrStart(budget, conf);
+    public NodeFacts gather(Duration budget, Duration limit, boolean isRoutine, ConfigFileProbe conf) {
+        Run run = joinOrStart(budget, isRoutine, conf);
         try {
             return ProbeDeadline.of(run.deadline.left().plus(ASSEMBLY), limit).await(run.facts);
         } catch (IOException failed) {
@@ -89,11 +94,11 @@ public final class NodeFactsCollector {
         }
     }
 
-    private synchronized Run joinOrStart(Duration budget, ConfigFileProbe conf) {
+    private synchronized Run joinOrStart(Duration budget, boolean isRoutine, ConfigFileProbe conf) {
         if (last == null || (last.facts.isDone() && lastIsFresh.isOver())) {
             ProbeDeadline deadline = ProbeDeadline.of(budget);
-            StagedProbeRunner runner =
-                    new StagedProbeRunner(nodePaths, probeExecutor, diskProbe, serviceProbe, preflightProbe, deadline);
+            StagedProbeRunner runner = new StagedProbeRunner(
+                    nodePaths, probeExecutor, diskProbe, isRoutine, serviceProbe, preflightProbe, deadline);
             last = new Run(runner, deadline, ProbeDeadline.begin("probes", () -> {
                 NodeFacts facts = runner.run(conf);
                 lastIsFresh = ProbeDeadline.fixed(PreflightFacts.arePendingOn(facts) ? Duration.ZERO : FRESH);

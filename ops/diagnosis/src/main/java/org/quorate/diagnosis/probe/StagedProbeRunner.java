@@ -120,6 +120,7 @@ final class StagedProbeRunner {
     private final NodePaths nodePaths;
     private final ProbeExecutor probeExecutor;
     private final DiskProbe diskProbe;
+    private final boolean isRoutine;
     private final ServiceProbe serviceProbe;
     private final PreflightProbe preflightProbe;
     private final ProbeDeadline whole;
@@ -136,12 +137,14 @@ final class StagedProbeRunner {
             NodePaths nodePaths,
             ProbeExecutor probeExecutor,
             DiskProbe diskProbe,
+            boolean isRoutine,
             ServiceProbe serviceProbe,
             PreflightProbe preflightProbe,
             ProbeDeadline whole) {
         this.nodePaths = nodePaths;
         this.probeExecutor = probeExecutor;
         this.diskProbe = diskProbe;
+        this.isRoutine = isRoutine;
         this.serviceProbe = serviceProbe;
         this.preflightProbe = preflightProbe;
         this.whole = whole;
@@ -308,7 +311,9 @@ final class StagedProbeRunner {
                 probeExecutor.ask(
                         NodeFacts.DISKS,
                         () -> diskProbe.read(
-                                List.of(nodePaths.stateDirectory(setup.written()), nodePaths.filesDirectory()), whole)),
+                                List.of(nodePaths.stateDirectory(setup.written()), nodePaths.filesDirectory()),
+                                isRoutine,
+                                whole)),
                 probeExecutor.askIf(
                         isMachine,
                         NodeFacts.SERVICES,

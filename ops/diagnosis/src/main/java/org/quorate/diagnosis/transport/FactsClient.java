@@ -28,22 +28,27 @@ final class FactsClient {
      * Queries a node of the local node list. The node has at least one address.
      *
      * @param own the local corosync.conf
-     * @param mayUseSsh whether root has asked; nobody else may cause root's logins on other nodes
+     * @param reach includes ssh only if root has asked; nobody else may cause root's logins on other nodes
      */
     static NodeQueryResult ask(
             NodePaths site,
             CorosyncSettings own,
             CorosyncSettings.ConfiguredNode node,
-            boolean mayUseSsh,
+            RealClusterFactsCollector.Reach reach,
             ProbeDeadline deadline) {
         NodeQueryResult result;
         try {
-            result = new HttpsFactsQuery(site, own, node, deadline.less(MARGIN_MS)).ask();
+            result = new HttpsFactsQuery(
+                            site, own, node, reach == RealClusterFactsCollector.Reach.ROUTINE, deadline.less(MARGIN_MS))
+                    .ask();
         } catch (IOException e) {
             result = failed(node, String.valueOf(e.getMessage()));
         }
         boolean isProven = result.facts() != null && !result.unproven();
-        if (isProven || !mayUseSsh || !ProbeSubprocess.exists("ssh") || deadline.leftMs() <= LEAST_FOR_SSH_MS) {
+        if (isProven
+                || reach != RealClusterFactsCollector.Reach.HTTPS_AND_SSH
+                || !ProbeSubprocess.exists("ssh")
+                || deadline.leftMs() <= LEAST_FOR_SSH_MS) {
             return result;
         }
         try {

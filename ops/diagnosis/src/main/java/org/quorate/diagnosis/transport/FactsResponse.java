@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.CorosyncSettings;
@@ -32,18 +31,27 @@ public final class FactsResponse {
     /** The request header with the time in ms up to which an overload may stretch the budget. */
     public static final String LIMIT_HEADER = "Quorate-Timeout";
 
+    /** The request header that is {@code true} in a routine examination. Older releases ignore it. */
+    public static final String ROUTINE_HEADER = "Quorate-Routine";
+
     /** The limit for an older release, which does not wait for an overloaded node. */
     private static final Duration LEAST_LIMIT = NodeFactsCollector.LONGEST_BUDGET.plusMillis(200);
 
     /** The part of a query's time that is reserved for the handshake and the transfer on a busy machine. */
     private static final Duration TRANSPORT = Duration.ofSeconds(1);
 
-    private final BiFunction<Duration, Duration, NodeFacts> facts;
+    /** Collects the facts as {@link NodeFactsCollector#gather(Duration, Duration, boolean)} does. */
+    @FunctionalInterface
+    public interface Source {
+        NodeFacts gather(Duration budget, Duration limit, boolean isRoutine);
+    }
+
+    private final Source facts;
     private volatile @Nullable NodeFacts last;
     private byte[] lastJson = new byte[0];
 
     /** @param facts collects the facts within a budget, which an overload may stretch up to a limit */
-    public FactsResponse(BiFunction<Duration, Duration, NodeFacts> facts) {
+    public FactsResponse(Source facts) {
         this.facts = facts;
     }
 
@@ -65,11 +73,12 @@ public final class FactsResponse {
      * @param budgetHeader the value of {@link #BUDGET_HEADER}, or an empty string
      * @param limitHeader the value of {@link #LIMIT_HEADER}, or an empty string
      */
-    public byte[][] enveloped(String budgetHeader, String limitHeader) throws IOException {
+    public byte[][] enveloped(String budgetHeader, String limitHeader, boolean isRoutine) throws IOException {
         long askedMs = System.currentTimeMillis();
-        byte[] json = json(facts.apply(
+        byte[] json = json(facts.gather(
                 parse(budgetHeader, NodeFactsCollector.USUAL_BUDGET, NodeFactsCollector.LONGEST_BUDGET),
-                parse(limitHeader, LEAST_LIMIT, Patience.MAX_LIMIT)));
+                parse(limitHeader, LEAST_LIMIT, Patience.MAX_LIMIT),
+                isRoutine));
         return new byte[][] {
             ("{\"data\":{\"asked_ms\":" + askedMs + ",\"facts\":").getBytes(UTF_8),
             json,

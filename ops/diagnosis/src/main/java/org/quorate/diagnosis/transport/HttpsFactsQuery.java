@@ -69,6 +69,7 @@ final class HttpsFactsQuery {
     private final NodePaths site;
     private final CorosyncSettings own;
     private final CorosyncSettings.ConfiguredNode node;
+    private final boolean isRoutine;
     private final ProbeDeadline deadline;
 
     /**
@@ -77,10 +78,15 @@ final class HttpsFactsQuery {
      * @param own the local corosync.conf, which names the authkey
      */
     HttpsFactsQuery(
-            NodePaths site, CorosyncSettings own, CorosyncSettings.ConfiguredNode node, ProbeDeadline deadline) {
+            NodePaths site,
+            CorosyncSettings own,
+            CorosyncSettings.ConfiguredNode node,
+            boolean isRoutine,
+            ProbeDeadline deadline) {
         this.site = site;
         this.own = own;
         this.node = node;
+        this.isRoutine = isRoutine;
         this.deadline = deadline;
     }
 
@@ -251,6 +257,8 @@ final class HttpsFactsQuery {
                             challenge,
                             FactsResponse.BUDGET_HEADER,
                             FactsResponse.budgetHeader(deadline.left()),
+                            FactsResponse.ROUTINE_HEADER,
+                            Boolean.toString(isRoutine),
                             FactsResponse.LIMIT_HEADER,
                             FactsResponse.limitHeader(deadline)),
                     limits(FactsJson.MAX_RESPONSE_BYTES));

@@ -64,7 +64,7 @@ public final class ProbeServer {
     private static JsonNode answer(NodeFactsCollector collector, Future<PlatformFacts> platform, Duration limit) {
         ProbeDeadline deadline = ProbeDeadline.of(BUDGET, limit);
         ConfigFileProbe conf = new ConfigFileProbe(collector.site(), PlatformProbe.hasQuorate());
-        ObjectNode answer = FactsResponse.of(() -> collector.gather(BUDGET, limit, conf));
+        ObjectNode answer = FactsResponse.of(() -> collector.gather(BUDGET, limit, false, conf));
         try {
             return answer.set("platform", FactsJson.MAPPER.valueToTree(deadline.await(platform)));
         } catch (IOException failed) {

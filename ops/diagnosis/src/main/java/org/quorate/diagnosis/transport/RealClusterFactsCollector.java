@@ -38,6 +38,8 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector.Wa
     public enum Reach {
         THIS_NODE,
         HTTPS,
+        /** Over HTTPS, for the periodic examination behind alerts, which spares the disks. */
+        ROUTINE,
         HTTPS_AND_SSH;
 
         /** Only root's own request may cause ssh logins. */
@@ -109,7 +111,7 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector.Wa
     public static void askItself(NodePaths site, RespondingNode own, Duration length) {
         CorosyncSettings written = own.facts().written();
         written.node(own.id()).filter(node -> !node.addresses().isEmpty()).ifPresent(node -> {
-            NodeQueryResult _ = FactsClient.ask(site, written, node, false, ProbeDeadline.of(length));
+            NodeQueryResult _ = FactsClient.ask(site, written, node, Reach.HTTPS, ProbeDeadline.of(length));
         });
     }
 
@@ -134,6 +136,7 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector.Wa
         return nodeFactsCollector.gather(
                 Collections.min(List.of(probeDeadline.left(), NodeFactsCollector.LONGEST_BUDGET)),
                 probeDeadline.less(-100).limit(),
+                reach == Reach.ROUTINE,
                 conf);
     }
 
@@ -156,11 +159,7 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector.Wa
                                 ProbeDeadline.begin(
                                         "asking",
                                         () -> FactsClient.ask(
-                                                nodeFactsCollector.site(),
-                                                written,
-                                                node,
-                                                reach == Reach.HTTPS_AND_SSH,
-                                                ofNode.less(50)))));
+                                                nodeFactsCollector.site(), written, node, reach, ofNode.less(50)))));
             }
         }
     }

@@ -17,13 +17,13 @@ class FactsResponseTest {
     void theAskingNodeCanExtendTheBudgetByASecondButNotShortenIt() throws IOException {
         NodeFacts facts = new FakeClusterFacts(1).facts().own().facts();
         List<Long> budgetsMs = new ArrayList<>();
-        FactsResponse response = new FactsResponse((budget, _) -> {
+        FactsResponse response = new FactsResponse((budget, _, _) -> {
             budgetsMs.add(budget.toMillis());
             return facts;
         });
         for (String header : List.of(
                 FactsResponse.budgetHeader(Duration.ofSeconds(4)), "60000", "1", "", "-5", "soon", "9".repeat(30))) {
-            byte[][] _ = response.enveloped(header, "");
+            byte[][] _ = response.enveloped(header, "", false);
         }
         assertThat(budgetsMs).containsExactly(3000L, 3200L, 2200L, 2200L, 2200L, 2200L, 2200L);
     }

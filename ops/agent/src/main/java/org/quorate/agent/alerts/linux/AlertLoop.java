@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,7 +52,7 @@ final class AlertLoop implements AlertNode.Environment {
     private final LedgerFile file;
     private final AlertDelivery delivery = AlertDelivery.onThisMachine();
     private final Semaphore wakeUps = new Semaphore(0);
-    private final Map<String, String> lastErrors = new ConcurrentHashMap<>();
+    private final Set<String> failing = ConcurrentHashMap.newKeySet();
     private final Thread thread = Thread.ofPlatform().daemon().name("alerts").unstarted(this::run);
 
     private volatile AlertSettings settings;
@@ -222,9 +223,9 @@ final class AlertLoop implements AlertNode.Environment {
 
     /** Logs only the beginning and the end of a series of failures. */
     private void report(String what, String error) {
-        if (error.isEmpty() && lastErrors.remove(what) != null) {
+        if (error.isEmpty() && failing.remove(what)) {
             log.print("alerts: " + what + " works again");
-        } else if (!error.isEmpty() && lastErrors.put(what, error) == null) {
+        } else if (!error.isEmpty() && failing.add(what)) {
             log.warn(TextFormatting.printable("alerts: " + what + " has failed: " + error));
         }
     }
