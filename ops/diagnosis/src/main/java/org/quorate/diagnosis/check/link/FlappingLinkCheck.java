@@ -63,7 +63,7 @@ public final class FlappingLinkCheck extends HealthCheck {
                     .suggestFix(
                             "Check the cable, and check which jobs run at those times.",
                             CommandRisk.ONLY_READS,
-                            exam.commands().quorate("history --since7d"));
+                            exam.commands().quorate("history --since 7d"));
         });
     }
 

@@ -1,5 +1,8 @@
 package org.quorate.diagnosis.check.link;
 
+import java.util.List;
+import java.util.Collections;
+import org.quorate.diagnosis.fact.LoggedEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
@@ -32,4 +35,11 @@ class FlappingLinkCheckTest {
                         1, day * DAY, "A new membership (1.9) was formed. Members left: 3"));
         assertThat(fakeClusterFacts.report().findings()).isEmpty();
     }
+
+@Test
+void theCommandShowsTheLastWeek() {
+FakeClusterFacts cluster = new FakeClusterFacts(3).set(1, "/events", Collections.nCopies(5, new LoggedEvent(FakeClusterFacts.NOW - 60_000, LoggedEvent.Kind.LINK_DOWN, 2, 1, 0, List.of(), List.of(), "", "")));
+
+assertThat(cluster.first(new FlappingLinkCheck(), Severity.WARNING).command()).isEqualTo("quorate history --since 7d");
+}
 }
