@@ -172,7 +172,8 @@ public final class DoctorCheckContext {
         if (cluster.mainRing().filter(RingFacts::hasMajority).isEmpty()
                 && cluster.node(node)
                         .map(each -> MissingFacts.isLate(each, NodeFacts.RING))
-                        .orElse(cluster.mainRing().isEmpty())) {
+                        .orElseGet(() -> cluster.mainRing().isEmpty()
+                                || nodes.stream().anyMatch(each -> MissingFacts.isLate(each, NodeFacts.RING)))) {
             return false;
         }
         return !cluster.isIn(node)

@@ -271,7 +271,9 @@ public record LinkPath(
 
     /** Returns whether the link is broken because the subnet leaves out a node that is on the same wire. */
     public boolean hasNarrowSubnet() {
-        return isBroken()
+        return (isBroken()
+                        || route().filter(each -> each.type().equals(Route.MISSING))
+                                .isPresent())
                 && subnet().isPresent()
                 && !isOnLink()
                 && !pingWorks()

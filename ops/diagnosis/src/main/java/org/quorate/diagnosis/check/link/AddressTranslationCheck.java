@@ -43,7 +43,7 @@ public final class AddressTranslationCheck extends HealthCheck {
                             .distinct()
                             .toList())
                     .suggestFix(
-                            "Exclude the cluster's addresses from the NAT rule. Until the next boot, this command exempts the link from connection tracking and NAT.",
+                            "Exclude the cluster's addresses from the NAT rule. Until the next boot, this command exempts the link from connection tracking and NAT; it needs the package nftables.",
                             new CommandRisk(
                                     "nothing; it applies only to this link's packets, which a firewall must then accept by their port"),
                             // The rule also applies to the paths that are not down yet.

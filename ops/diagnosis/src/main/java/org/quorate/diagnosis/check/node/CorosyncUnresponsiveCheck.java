@@ -42,6 +42,7 @@ public final class CorosyncUnresponsiveCheck extends HealthCheck {
                                 Severity.FAILURE, node.id(), "corosync on " + node + " is running but unresponsive")
                         .about(Part.RESPONSE.of(node.id()))
                         .onlyWhenSettled()
+                        .fixNeeds(Part.MEMBERSHIP.of(node.id()))
                         .fixNeeds(Part.CONF_SYNTAX.of(node.id()));
                 CpuAndMemoryFacts cpuAndMemoryFacts = facts.machine();
                 if (cpuAndMemoryFacts != null) {
@@ -50,6 +51,14 @@ public final class CorosyncUnresponsiveCheck extends HealthCheck {
                             "the node's load average is %.1f on %s",
                             cpuAndMemoryFacts.load(),
                             TextFormatting.count(cpuAndMemoryFacts.processors(), "CPU")));
+                }
+                if (exam.nodes().stream()
+                        .flatMap(other -> other.facts().links().stream())
+                        .anyMatch(link -> link.node() == node.id() && Boolean.TRUE.equals(link.heard()))) {
+                    findingBuilder
+                            .because("the other nodes receive its pings, but get no reply to theirs")
+                            .suggestFix("Check what keeps their packets from that node, and run the doctor again.");
+                    continue;
                 }
                 findingBuilder.suggestFix(
                         "If this persists, restart corosync.",

@@ -16,7 +16,7 @@ import org.quorate.diagnosis.fact.HaServiceDetails;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 
 /** Builds the facts of three healthy nodes. pvhp1 is the master, and {@code systemd:web.service} runs on pvhp3. */
-final class FakeHaCluster {
+public final class FakeHaCluster {
     static final String WEB = "systemd:web.service";
     static final String STATE = "/ha/state/";
     static final String SERVICE = STATE + "services/0/";
@@ -47,7 +47,7 @@ final class FakeHaCluster {
     }
 
     /** Returns the same cluster on physical machines with leases. */
-    static FakeClusterFacts leased() {
+    public static FakeClusterFacts leased() {
         FakeClusterFacts cluster = healthy().all(STATE + "leases", new HaLeaseFacts(20, 5413, false, true, false));
         for (int index = 0; index < 3; index++) {
             cluster.all(

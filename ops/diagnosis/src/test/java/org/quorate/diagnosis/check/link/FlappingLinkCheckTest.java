@@ -1,13 +1,13 @@
 package org.quorate.diagnosis.check.link;
 
-import java.util.List;
-import java.util.Collections;
-import org.quorate.diagnosis.fact.LoggedEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.finding.Severity;
 
 class FlappingLinkCheckTest {
@@ -36,10 +36,26 @@ class FlappingLinkCheckTest {
         assertThat(fakeClusterFacts.report().findings()).isEmpty();
     }
 
-@Test
-void theCommandShowsTheLastWeek() {
-FakeClusterFacts cluster = new FakeClusterFacts(3).set(1, "/events", Collections.nCopies(5, new LoggedEvent(FakeClusterFacts.NOW - 60_000, LoggedEvent.Kind.LINK_DOWN, 2, 1, 0, List.of(), List.of(), "", "")));
+    @Test
+    void theCommandShowsTheLastWeek() {
+        FakeClusterFacts cluster = new FakeClusterFacts(3)
+                .set(
+                        1,
+                        "/events",
+                        Collections.nCopies(
+                                5,
+                                new LoggedEvent(
+                                        FakeClusterFacts.NOW - 60_000,
+                                        LoggedEvent.Kind.LINK_DOWN,
+                                        2,
+                                        1,
+                                        0,
+                                        List.of(),
+                                        List.of(),
+                                        "",
+                                        "")));
 
-assertThat(cluster.first(new FlappingLinkCheck(), Severity.WARNING).command()).isEqualTo("quorate history --since 7d");
-}
+        assertThat(cluster.first(new FlappingLinkCheck(), Severity.WARNING).command())
+                .isEqualTo("quorate history --since 7d");
+    }
 }
