@@ -16,6 +16,7 @@ import org.quorate.management.spi.ClusterInspector;
 /** Connects rolling operations to the doctor, which their module cannot use. */
 public final class DoctorInspector implements ClusterInspector {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final int MAX_QUERIES = 5;
 
     private final ClusterFactsCollector collector;
 
@@ -25,7 +26,12 @@ public final class DoctorInspector implements ClusterInspector {
 
     @Override
     public Inspection inspect() {
-        return new Verdicts(collector.take(PATIENCE));
+        ClusterFacts cluster = collector.take(PATIENCE);
+        // A node may still be inspecting its services, which would refuse a start for no lasting reason.
+        for (int query = 1; query < MAX_QUERIES && cluster.hasLateAnswer(); query++) {
+            cluster = collector.take(PATIENCE);
+        }
+        return new Verdicts(cluster);
     }
 
     private record Verdicts(ClusterFacts cluster) implements Inspection {

@@ -2,6 +2,7 @@ package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +27,9 @@ class RollingRunTest extends HaLeaseTestBase {
         assertThat(refused(three, "pvecm delnode " + one)).contains("a rolling run is paused");
 
         String corosync = one.output(mainPid("corosync"));
-        note(one.output("touch /srv/shared/ready && quorate rolling resume 2>&1"));
+        three.output("touch /srv/shared/ready && quorate rolling resume --no-wait");
+        awaitHa("the first turn", () -> Files.exists(room.shared().resolve("done")));
+        note(two.output("quorate rolling status --wait 2>&1"));
         assertThat(one.output(mainPid("corosync"))).isNotEqualTo(corosync);
         assertThat(one.output("cat /srv/shared/done; dpkg --audit")).isEqualTo(one + "\n" + two + "\n");
         assertServicesAreBack();

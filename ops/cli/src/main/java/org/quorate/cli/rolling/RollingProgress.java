@@ -24,6 +24,7 @@ record RollingProgress(ManagedHost host, OperatorConsole console) {
             host.time().pause(Duration.ofSeconds(1));
             String line;
             try {
+                host.etcPve().requireMount();
                 RollingState current = new RollingFile(host)
                         .read()
                         .orElseThrow(() -> new OperationException("the state file is missing"));

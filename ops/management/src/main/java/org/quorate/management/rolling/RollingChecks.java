@@ -54,7 +54,7 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
             String target = destinations.get(sid);
             if (target == null) {
                 throw new OperationException("no node is known that can take " + sid + " from node '" + node
-                        + "'; see 'ha-manager preflight', or stop the service");
+                        + "'; see 'ha-manager preflight', and stop the service or pass --ignore-preflight");
             }
             moves.computeIfAbsent(target, _ -> new ArrayList<>()).add(sid);
         }
@@ -68,8 +68,10 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
 
     void requireStartable(ClusterInspector.Inspection inspection, List<String> sids, String node)
             throws OperationException {
-        if (!plan.ignoresPreflight()) {
-            requireNone(inspection.obstaclesToStart(sids, node));
+        List<String> obstacles = plan.ignoresPreflight() ? List.of() : inspection.obstaclesToStart(sids, node);
+        if (!obstacles.isEmpty()) {
+            throw new OperationException(
+                    lines(obstacles) + "\nfix that, or start the operation with --ignore-preflight");
         }
     }
 
