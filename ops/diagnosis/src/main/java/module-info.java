@@ -16,6 +16,7 @@ module org.quorate.diagnosis {
     exports org.quorate.diagnosis.archive;
     exports org.quorate.diagnosis.fact;
     exports org.quorate.diagnosis.finding;
+    exports org.quorate.diagnosis.health;
     exports org.quorate.diagnosis.history;
     exports org.quorate.diagnosis.preflight;
     exports org.quorate.diagnosis.probe;

@@ -1,5 +1,6 @@
 package org.quorate.system;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -114,7 +115,7 @@ class HaDashboardTest extends HaLeaseTestBase {
 
     private void maintainAnotherNode() throws IOException {
         String card = "[data-ha-node=" + three + "] ";
-        browser.await(card + ".loss", SID);
+        browser.await(card + ".loss", SID + " → pvhp");
         screenshot("healthy");
         act(card + "button", "Maintenance", "", SID + ": move from " + three);
         awaitStarted(UNITS.stream().limit(3).map(unit -> "systemd:" + unit).toList(), List.of(one, two));
@@ -223,6 +224,7 @@ class HaDashboardTest extends HaLeaseTestBase {
     }
 
     private void screenshot(String name) throws IOException {
+        JsonNode _ = browser.evaluate("scrollTo(0, 0)");
         browser.screenshot(Path.of("target/dashboard", "ha-" + name + ".png"));
     }
 }

@@ -68,7 +68,8 @@ record FailoverPanel(Status summary, List<Loss> losses, List<Doubt> doubts) {
         for (Failover service : loss.services().stream()
                 .sorted(Comparator.comparing(Failover::readiness).reversed())
                 .toList()) {
-            lines.add(service.sid() + " → " + (service.target().isEmpty() ? "no node" : service.target())
+            String nowhere = service.readiness() == Readiness.UNKNOWN ? "unknown" : "no node";
+            lines.add(service.sid() + " → " + (service.target().isEmpty() ? nowhere : service.target())
                     + service.allObstacles()
                             .map(obstacle -> "; " + obstacle.text())
                             .collect(Collectors.joining()));

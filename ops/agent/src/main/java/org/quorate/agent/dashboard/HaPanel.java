@@ -1,5 +1,8 @@
 package org.quorate.agent.dashboard;
 
+import org.quorate.diagnosis.health.HaServiceVerification;
+import java.util.Optional;
+import org.quorate.diagnosis.fact.HaLocalFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +43,7 @@ record HaPanel(
     /**
      * A row of the list of services.
      *
+     * @param inError whether it has an error that only the operator ends, so that it can neither stop nor move
      * @param failures what each node reports against running it
      */
     record ServiceRow(
@@ -68,7 +72,7 @@ record HaPanel(
                                 TextFormatting.printable(service.node()),
                                 serviceState(ha, service),
                                 TextFormatting.printable(service.requested()),
-                                service.state().equals("error"),
+                                service.state().equals("error") && (service.details() == null || !service.details().retried()),
                                 service.failures().stream()
                                         .map(each ->
                                                 TextFormatting.printable("On " + each.node() + ": " + each.reason()))
@@ -227,6 +231,12 @@ record HaPanel(
         if (service.isInTrouble()) {
             return new Status(StatusLevel.FAILURE, text);
         }
+        // What the service's own node sees is newer than the master's status, and holds without a master too.
+        StatusLevel deviation = HaServiceVerification.deviation(ha, service).map(each -> StatusLevel.of(each.severity())).orElse(StatusLevel.NOTE);
+        Optional<String> halt = ha.isCurrent() ? observedHalt(ha, service) : Optional.empty();
+        if (halt.isPresent()) {
+            return new Status(deviation.orWorse(StatusLevel.WARNING), halt.get());
+        }
         // The master keeps the state for a minute after a node has left.
         boolean isLost = service.state().equals("started") && !reports(ha, service.node());
         if (!isKnown(ha)
@@ -234,7 +244,20 @@ record HaPanel(
                 || (ha.state().isDisarmed() && !service.state().equals("freeze"))) {
             return new Status(StatusLevel.UNKNOWN, "last seen " + text);
         }
-        return new Status(service.isAsRequested() && service.running() ? StatusLevel.OK : StatusLevel.NOTE, text);
+        return new Status(service.isAsRequested() && service.running() ? StatusLevel.OK : deviation, text);
+    }
+
+    /** Returns the state of a service that the master believes to be running, if its node sees that it is not. */
+    private static Optional<String> observedHalt(HaOverview ha, HaClusterState.Service service) {
+        if (!service.requested().equals("started") || !(service.running() || service.state().equals("freeze"))) {
+            return Optional.empty();
+        }
+        HaLocalFacts local = ha.local(service.node());
+        if (local.impedimentsOf(service.id()).stream().map(HaLocalFacts.Impediment::kind)
+                .anyMatch(List.of(HaLocalFacts.Impediment.PAUSED, HaLocalFacts.Impediment.FROZEN)::contains)) {
+            return Optional.of("paused");
+        }
+        return local.instance(service.id()).filter(each -> each.isDown() || each.isChanging()).map(_ -> "not running");
     }
 
     private static Status nodeState(HaOverview ha, HaClusterState.Node node) {

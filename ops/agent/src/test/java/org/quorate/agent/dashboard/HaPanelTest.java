@@ -1,5 +1,6 @@
 package org.quorate.agent.dashboard;
 
+import org.quorate.diagnosis.fact.HaLocalFacts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -106,6 +107,18 @@ class HaPanelTest {
         assertThat(servicesTile()).isEqualTo("UNKNOWN 0 of 1 known to run | systemd:web.service (last seen started)");
         ha.masterAgeMs = 7_200_000;
         assertThat(servicesTile()).startsWith("UNKNOWN Unknown");
+    }
+
+    @Test
+    void aServiceDoesNotRunMerelyBecauseTheMasterSaysSo() {
+        String sid = "systemd:web.service";
+        var dead = new HaLocalFacts.Instance(sid, "web.service", "failed", 0, List.of(), 0, List.of());
+        var paused = new HaLocalFacts.Impediment(sid, HaLocalFacts.Impediment.PAUSED, "");
+        for (HaLocalFacts local : List.of(new HaLocalFacts(List.of(dead), List.of(), List.of(), true, List.of()),
+                new HaLocalFacts(List.of(), List.of(paused), List.of(), true, List.of()))) {
+            cluster.ha = new HaFacts(ha.facts().state(), "", List.of(), null, local);
+            assertThat(Objects.requireNonNull(tiles().services()).headline()).isEqualTo("0 of 1 running");
+        }
     }
 
     @Test
