@@ -1,5 +1,6 @@
 package org.quorate.system;
 
+import org.quorate.diagnosis.fact.PreflightFacts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -178,7 +179,7 @@ record DashboardFactsFixture(int size, boolean isBroken, String stem, boolean ha
                                 "Completed service synchronization, ready to provide service."),
                         new CollectedLogLine(
                                 BEGIN_MS - 90 * MINUTE_MS, "warning", "host: " + stem + " has no active links")))
-                .ha(hasHa ? ha(id) : null)
+                .ha(hasHa ? ha(id) : null).preflight(hasHa ? preflight() : null)
                 .build();
     }
 
@@ -216,7 +217,7 @@ record DashboardFactsFixture(int size, boolean isBroken, String stem, boolean ha
                 false,
                 false,
                 false,
-                stem,
+                "Replicas of " + stem + "-web",
                 List.of());
         HaFacts.Event start = new HaFacts.Event(
                 BEGIN_MS - 280 * MINUTE_MS,
@@ -244,6 +245,13 @@ record DashboardFactsFixture(int size, boolean isBroken, String stem, boolean ha
                         List.of(rule)),
                 "",
                 List.of(start));
+    }
+
+    /** The service of the last node would move to the first, and all others to the last. */
+    private PreflightFacts preflight() {
+        List<PreflightFacts.Placement> placements = ids().map(id -> new PreflightFacts.Placement(
+                "systemd:web" + id + ".service", stem + id, stem + (id == size ? 1 : size), List.of())).toList();
+        return new PreflightFacts(placements, placements.stream().map(each -> PreflightFacts.Service.withoutNeeds(each.service())).toList(), List.of());
     }
 
     private RingFacts ring(List<LinkFacts> links) {

@@ -175,6 +175,10 @@ class DashboardTest {
         browser.await(".rules", "on different nodes");
         browser.await("#ha .read-only", "is read-only");
         assertThat(browser.text("#ha")).doesNotContain("Stop", "Disarm");
+        browser.await("[data-ha-node=pve1] .loss:has([data-level=ok])", "systemd:web1.service → pve3");
+        // This shows the buttons that a node's own page has. The top of the wide screenshot is the manual's picture.
+        JsonNode _ = browser.evaluate("document.querySelector('#acts-section').hidden = false");
+        assertFitsEachScreen("services");
         browser.type("[data-service='systemd:web3.service'] summary", ENTER);
 
         cluster.set(new DashboardFactsFixture(3, true, "pve", true));
