@@ -179,7 +179,8 @@ final class Browser implements AutoCloseable {
 
     void click(String selector) {
         // The driver does not scroll to an element that is in the viewport, even if a sticky header covers it.
-        JsonNode _ = evaluate("document.querySelector(" + JSON.valueToTree(selector) + ")?.scrollIntoView({block: 'center'})");
+        JsonNode _ = evaluate(
+                "document.querySelector(" + JSON.valueToTree(selector) + ")?.scrollIntoView({block: 'center'})");
         post(element(selector) + "/click", Map.of());
     }
 

@@ -1,6 +1,5 @@
 package org.quorate.system;
 
-import org.quorate.diagnosis.fact.PreflightFacts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,6 +23,7 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
+import org.quorate.diagnosis.fact.PreflightFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
@@ -179,7 +179,8 @@ record DashboardFactsFixture(int size, boolean isBroken, String stem, boolean ha
                                 "Completed service synchronization, ready to provide service."),
                         new CollectedLogLine(
                                 BEGIN_MS - 90 * MINUTE_MS, "warning", "host: " + stem + " has no active links")))
-                .ha(hasHa ? ha(id) : null).preflight(hasHa ? preflight() : null)
+                .ha(hasHa ? ha(id) : null)
+                .preflight(hasHa ? preflight() : null)
                 .build();
     }
 
@@ -250,8 +251,14 @@ record DashboardFactsFixture(int size, boolean isBroken, String stem, boolean ha
     /** The service of the last node would move to the first, and all others to the last. */
     private PreflightFacts preflight() {
         List<PreflightFacts.Placement> placements = ids().map(id -> new PreflightFacts.Placement(
-                "systemd:web" + id + ".service", stem + id, stem + (id == size ? 1 : size), List.of())).toList();
-        return new PreflightFacts(placements, placements.stream().map(each -> PreflightFacts.Service.withoutNeeds(each.service())).toList(), List.of());
+                        "systemd:web" + id + ".service", stem + id, stem + (id == size ? 1 : size), List.of()))
+                .toList();
+        return new PreflightFacts(
+                placements,
+                placements.stream()
+                        .map(each -> PreflightFacts.Service.withoutNeeds(each.service()))
+                        .toList(),
+                List.of());
     }
 
     private RingFacts ring(List<LinkFacts> links) {

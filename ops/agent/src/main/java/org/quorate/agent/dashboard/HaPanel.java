@@ -1,19 +1,19 @@
 package org.quorate.agent.dashboard;
 
-import org.quorate.diagnosis.health.HaServiceVerification;
-import java.util.Optional;
-import org.quorate.diagnosis.fact.HaLocalFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaGuardFacts;
 import org.quorate.diagnosis.fact.HaLeaseFacts;
+import org.quorate.diagnosis.fact.HaLocalFacts;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.HaRuleFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.health.HaServiceVerification;
 
 /**
  * The section "High availability".
@@ -72,7 +72,9 @@ record HaPanel(
                                 TextFormatting.printable(service.node()),
                                 serviceState(ha, service),
                                 TextFormatting.printable(service.requested()),
-                                service.state().equals("error") && (service.details() == null || !service.details().retried()),
+                                service.state().equals("error")
+                                        && (service.details() == null
+                                                || !service.details().retried()),
                                 service.failures().stream()
                                         .map(each ->
                                                 TextFormatting.printable("On " + each.node() + ": " + each.reason()))
@@ -232,7 +234,9 @@ record HaPanel(
             return new Status(StatusLevel.FAILURE, text);
         }
         // What the service's own node sees is newer than the master's status, and holds without a master too.
-        StatusLevel deviation = HaServiceVerification.deviation(ha, service).map(each -> StatusLevel.of(each.severity())).orElse(StatusLevel.NOTE);
+        StatusLevel deviation = HaServiceVerification.deviation(ha, service)
+                .map(each -> StatusLevel.of(each.severity()))
+                .orElse(StatusLevel.NOTE);
         Optional<String> halt = ha.isCurrent() ? observedHalt(ha, service) : Optional.empty();
         if (halt.isPresent()) {
             return new Status(deviation.orWorse(StatusLevel.WARNING), halt.get());
@@ -249,15 +253,19 @@ record HaPanel(
 
     /** Returns the state of a service that the master believes to be running, if its node sees that it is not. */
     private static Optional<String> observedHalt(HaOverview ha, HaClusterState.Service service) {
-        if (!service.requested().equals("started") || !(service.running() || service.state().equals("freeze"))) {
+        if (!service.requested().equals("started")
+                || !(service.running() || service.state().equals("freeze"))) {
             return Optional.empty();
         }
         HaLocalFacts local = ha.local(service.node());
-        if (local.impedimentsOf(service.id()).stream().map(HaLocalFacts.Impediment::kind)
+        if (local.impedimentsOf(service.id()).stream()
+                .map(HaLocalFacts.Impediment::kind)
                 .anyMatch(List.of(HaLocalFacts.Impediment.PAUSED, HaLocalFacts.Impediment.FROZEN)::contains)) {
             return Optional.of("paused");
         }
-        return local.instance(service.id()).filter(each -> each.isDown() || each.isChanging()).map(_ -> "not running");
+        return local.instance(service.id())
+                .filter(each -> each.isDown() || each.isChanging())
+                .map(_ -> "not running");
     }
 
     private static Status nodeState(HaOverview ha, HaClusterState.Node node) {

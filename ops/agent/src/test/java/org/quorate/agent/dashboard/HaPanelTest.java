@@ -1,6 +1,5 @@
 package org.quorate.agent.dashboard;
 
-import org.quorate.diagnosis.fact.HaLocalFacts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.agent.FakeHaFacts;
 import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.HaLocalFacts;
 import org.quorate.diagnosis.fact.HaRuleFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
@@ -114,7 +114,8 @@ class HaPanelTest {
         String sid = "systemd:web.service";
         var dead = new HaLocalFacts.Instance(sid, "web.service", "failed", 0, List.of(), 0, List.of());
         var paused = new HaLocalFacts.Impediment(sid, HaLocalFacts.Impediment.PAUSED, "");
-        for (HaLocalFacts local : List.of(new HaLocalFacts(List.of(dead), List.of(), List.of(), true, List.of()),
+        for (HaLocalFacts local : List.of(
+                new HaLocalFacts(List.of(dead), List.of(), List.of(), true, List.of()),
                 new HaLocalFacts(List.of(), List.of(paused), List.of(), true, List.of()))) {
             cluster.ha = new HaFacts(ha.facts().state(), "", List.of(), null, local);
             assertThat(Objects.requireNonNull(tiles().services()).headline()).isEqualTo("0 of 1 running");

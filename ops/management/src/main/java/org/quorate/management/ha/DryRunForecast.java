@@ -3,17 +3,15 @@ package org.quorate.management.ha;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.RequestedState;
+import org.quorate.ha.plan.FixedClusterView;
 import org.quorate.ha.plan.Forecast;
 import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.LoadFigures;
-import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
 import org.quorate.ha.status.ManagerStatus;
@@ -30,8 +28,10 @@ public final class DryRunForecast {
     public static List<Forecast.Change> of(
             HaHost host, Function<String, LoadFigures> loads, HaSnapshot snapshot, Map<String, String> changedFiles)
             throws OperationException {
+        ClusterMembers members = snapshot.members();
+        ClusterView view = new FixedClusterView(members.localNode(), members.presence(), members.guestHomes(), loads);
         try {
-            return Forecast.of(host.files()::read, changedFiles, new View(snapshot.members(), loads));
+            return Forecast.of(host.files()::read, changedFiles, view);
         } catch (HaException e) {
             throw new OperationException("cannot forecast the effect of this change: " + e.getMessage());
         }
@@ -126,46 +126,5 @@ public final class DryRunForecast {
                         .map(partner -> "\n- resource '%s' on target node '%s' in negative affinity with resource '%s'"
                                 .formatted(partner.path("sid").asText(), node, sid))
                         .collect(Collectors.joining());
-    }
-
-    /** The cluster as the command has read it. A forecast asks for neither the votes nor the versions. */
-    private record View(ClusterMembers cluster, Function<String, LoadFigures> loads) implements ClusterView {
-        @Override
-        public String localNode() {
-            return cluster.localNode();
-        }
-
-        @Override
-        public void refresh() {}
-
-        @Override
-        public boolean isQuorate() {
-            return cluster.isQuorate();
-        }
-
-        @Override
-        public SortedMap<String, Boolean> members() {
-            return cluster.presence();
-        }
-
-        @Override
-        public Map<String, String> guestHomes() {
-            return cluster.guestHomes();
-        }
-
-        @Override
-        public VoteStatus votes() {
-            throw new HaException("a dry run does not query the votes");
-        }
-
-        @Override
-        public Optional<String> version(String node) {
-            return Optional.empty();
-        }
-
-        @Override
-        public LoadFigures loadFigures(String scheduler) {
-            return loads.apply(scheduler);
-        }
     }
 }
