@@ -27,7 +27,7 @@ final class DoctorService {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     /** At the lowest priority, a warm-up on a machine this slow would hold locks of the JVM that real queries need. */
-    private static final int TOO_SLOW = 3;
+    private static final int TOO_SLOW = 5;
 
     private static final int NICEST = 19;
 

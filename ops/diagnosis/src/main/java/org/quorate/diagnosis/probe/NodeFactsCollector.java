@@ -25,6 +25,12 @@ public final class NodeFactsCollector {
     /** The time for assembling the facts after the last probe. */
     private static final Duration ASSEMBLY = Duration.ofSeconds(1);
 
+    /**
+     * The time that each result grants the other probes on a busy machine. The run queue alone understates the delay if
+     * all probes share the CPU share of one cgroup.
+     */
+    private static final Duration AFTER_PROGRESS = Duration.ofMillis(1500);
+
     private record Run(StagedProbeRunner runner, ProbeDeadline deadline, Future<NodeFacts> facts) {}
 
     private final NodePaths nodePaths;
@@ -85,7 +91,7 @@ public final class NodeFactsCollector {
     public NodeFacts gather(Duration budget, Duration limit, boolean isRoutine, ConfigFileProbe conf) {
         Run run = joinOrStart(budget, isRoutine, conf);
         try {
-            return ProbeDeadline.of(run.deadline.left().plus(ASSEMBLY), limit).await(run.facts);
+            return run.deadline.less(-ASSEMBLY.toMillis()).limitedTo(limit).await(run.facts);
         } catch (IOException failed) {
             String reason = String.valueOf(failed.getMessage());
             return reason.equals(NodeFacts.STARVED)
@@ -97,6 +103,7 @@ public final class NodeFactsCollector {
     private synchronized Run joinOrStart(Duration budget, boolean isRoutine, ConfigFileProbe conf) {
         if (last == null || (last.facts.isDone() && lastIsFresh.isOver())) {
             ProbeDeadline deadline = ProbeDeadline.of(budget);
+            probeExecutor.onResult(() -> deadline.extendIfSlowed(AFTER_PROGRESS));
             StagedProbeRunner runner = new StagedProbeRunner(
                     nodePaths, probeExecutor, diskProbe, isRoutine, serviceProbe, preflightProbe, deadline);
             last = new Run(runner, deadline, ProbeDeadline.begin("probes", () -> {

@@ -15,9 +15,6 @@ public final class ProbeClock {
 
     public static final ProbeClock SYSTEM = new ProbeClock(System::nanoTime, ProbeClock::slowdownOfMachine);
 
-    /** The budgets of the probes suffice for a thread that shares its CPU with one other. */
-    private static final double TOLERATED_THREADS_PER_CPU = 2;
-
     private static final long SAMPLE_NANOS = 100_000_000;
 
     private record Sample(long realNanos, long nanos, double slowdown) {
@@ -42,9 +39,7 @@ public final class ProbeClock {
 
     /** The average must be high too, because the probes themselves fill the run queue of an idle machine for a moment. */
     static double slowdown(LoadAverage load, int cpus) {
-        return load.lastMinute() <= cpus
-                ? 1
-                : Math.clamp(load.runnable() / (TOLERATED_THREADS_PER_CPU * cpus), 1, MAX_SLOWDOWN);
+        return load.lastMinute() <= cpus ? 1 : Math.clamp((double) load.runnable() / cpus, 1, MAX_SLOWDOWN);
     }
 
     /** Returns how many real seconds one second of this clock takes at present, from 1 to 50. */

@@ -101,6 +101,18 @@ public final class ProbeDeadline {
         return of(clock, budget, budget.multipliedBy(ProbeClock.MAX_SLOWDOWN + 1));
     }
 
+    /** Returns a deadline that shares the budget of this one and its extensions, but has another limit from now on. */
+    ProbeDeadline limitedTo(Duration limit) {
+        return new ProbeDeadline(clock, endNanos, clock.realNanos() + limit.toNanos() + marginNanos, 1, marginNanos);
+    }
+
+    /** Works like {@link #extend}, but only while the machine is short of CPU time. */
+    public void extendIfSlowed(Duration budget) {
+        if (clock.isSlowed()) {
+            extend(budget);
+        }
+    }
+
     /** Returns an equal deadline that is extended independently of this one. */
     public ProbeDeadline copy() {
         return new ProbeDeadline(clock, new AtomicLong(endNanos.get()), limitNanos, marginFactor, marginNanos);

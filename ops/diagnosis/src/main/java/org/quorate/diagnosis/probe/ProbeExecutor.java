@@ -21,6 +21,8 @@ final class ProbeExecutor {
     private final Map<String, Future<?>> running = new ConcurrentHashMap<>();
     private final Map<String, String> unknown = new TreeMap<>();
 
+    private volatile Runnable onResult = () -> {};
+
     /** A probe that has been started. */
     final class PendingProbe<T> {
         private final String what;
@@ -73,13 +75,22 @@ final class ProbeExecutor {
         }
     }
 
+    /** Sets what is called in the thread of each probe that succeeds. */
+    void onResult(Runnable listener) {
+        onResult = listener;
+    }
+
     <T> PendingProbe<T> ask(String what, Callable<T> question) {
         Future<?> earlier = running.get(what);
         if (earlier != null && !earlier.isDone()) {
             return new PendingProbe<>(
                     what, CompletableFuture.failedFuture(new ProbeDeadline.DeadlineExceededException()));
         }
-        Future<T> answer = ProbeDeadline.begin(what, question);
+        Future<T> answer = ProbeDeadline.begin(what, () -> {
+            T result = question.call();
+            onResult.run();
+            return result;
+        });
         running.put(what, answer);
         return new PendingProbe<>(what, answer);
     }

@@ -59,7 +59,10 @@ public final class LocalClusterFactsCollector implements ClusterFactsCollector.W
 
     private static NodeFacts await(long id, Future<NodeFacts> facts, ProbeDeadline probeDeadline, Patience patience) {
         try {
-            return probeDeadline.await(facts, () -> patience.progress().accept("node" + id));
+            return probeDeadline.await(facts, () -> {
+                probeDeadline.extendIfSlowed(NodeFactsCollector.USUAL_BUDGET);
+                patience.progress().accept("node" + id);
+            });
         } catch (IOException e) {
             return NodeFacts.unknown("node" + id, System.currentTimeMillis(), String.valueOf(e.getMessage()));
         }

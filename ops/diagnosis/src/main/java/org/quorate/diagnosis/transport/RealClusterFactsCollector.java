@@ -66,7 +66,11 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector.Wa
         Runnable progress = () -> patience.progress().accept(awaited(gathering, asked));
         NodeFacts facts;
         try {
-            facts = probeDeadline.less(-500).await(gathering, progress);
+            facts = probeDeadline.less(-500).await(gathering, () -> {
+                // The probes bound their own time, which grows while they make progress.
+                probeDeadline.extendIfSlowed(NodeFactsCollector.USUAL_BUDGET);
+                progress.run();
+            });
         } catch (IOException e) {
             facts = NodeFacts.unknown(
                     nodeFactsCollector.site().nodeName(), System.currentTimeMillis(), String.valueOf(e.getMessage()));

@@ -54,10 +54,21 @@ class ProbeDeadlineTest {
     }
 
     @Test
+    void theResultOfAProbeGrantsMoreTimeOnlyOnABusyMachine() {
+        ProbeDeadline ofCaller = deadline.limitedTo(Duration.ofSeconds(30));
+        deadline.extendIfSlowed(Duration.ofSeconds(10));
+        assertThat(ofCaller.leftMs()).isEqualTo(4000);
+        slowdown = 2;
+        nowMs = 1000;
+        deadline.extendIfSlowed(Duration.ofSeconds(10));
+        assertThat(endMs(ofCaller)).isEqualTo(21_000);
+    }
+
+    @Test
     void neitherTheProbesThemselvesNorAHangingDiskSlowTheClock() {
         assertThat(Stream.of("0.40 0.30 0.20 25/300 9", "30.00 9.00 3.00 1/300 9", "", "30.00 9.00 3.00 32/300 9")
                         .map(text -> ProbeClock.slowdown(LoadAverage.parse(text), 2)))
-                .containsExactly(1.0, 1.0, 1.0, 8.0);
+                .containsExactly(1.0, 1.0, 1.0, 16.0);
     }
 
     @Test
