@@ -16,7 +16,7 @@ import org.quorate.diagnosis.probe.FactsJson;
  */
 @Tag("soak")
 class DoctorOverloadTest extends HaMachinesTestBase {
-    private static final int RUNS = Integer.getInteger("quorate.runs", 20);
+    private static final int RUNS = Integer.getInteger("quorate.runs", 20 / Integer.getInteger("quorate.parts", 1));
     private static final int BUSY = 15 * Runtime.getRuntime().availableProcessors();
     private static final String OVERLOAD = "QR-NODE-014";
     private static final String NO_CARRIER = "QR-LINK-001";

@@ -21,7 +21,7 @@ public record CpuAndMemoryFacts(
     public static final int OVERLOAD_PER_CPU = 5;
 
     /**
-     * Returns whether the machine is known to be overloaded. The load average alone does not show that, because it lags,
+     * Returns whether the machine is known to be overloaded. The load average alone does not show that: it lags,
      * and counts threads that wait for a disk.
      */
     public boolean isOverloaded() {

@@ -108,6 +108,9 @@ public record NodeFacts(
             FILES_HISTORY,
             DEVICE_HISTORY,
             HA_HISTORY,
+            HA_UNITS,
+            HA_SERVICES,
+            HA_STORAGE,
             INTERFACES,
             PINGS,
             ROUTES,
@@ -120,7 +123,7 @@ public record NodeFacts(
     /** The reason that is given for a probe that timed out. */
     public static final String LATE = "no answer in time";
 
-    /** The reason that is given for a probe that did not get its share of CPU time. It is no sign that anything hangs. */
+    /** The reason for a probe that did not get its share of CPU time. It is no sign that anything hangs. */
     public static final String STARVED = LATE + ", because of an overload";
 
     /** The reason that is given for a corosync whose sockets or buffers a client cannot open. */
@@ -219,7 +222,7 @@ public record NodeFacts(
                 && tree.settings().nodes().stream().anyMatch(node -> node.name().equals(host));
     }
 
-    /** Returns whether the node's CPUs are overloaded or, for an older release, whether a high load has cost it facts. */
+    /** Returns whether the node is overloaded or, for an older release, whether a high load has cost it facts. */
     public boolean isOverloaded() {
         return machine != null
                 && (machine.isOverloaded() || (machine.mayHaveStarvedProbes() && unknown.containsValue(STARVED)));

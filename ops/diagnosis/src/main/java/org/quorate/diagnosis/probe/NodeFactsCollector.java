@@ -75,7 +75,7 @@ public final class NodeFactsCollector {
     }
 
     /**
-     * Does the same, but returns what is known so far when a limit in real time is reached. The probes go on, so that an
+     * Does the same, but returns what is known so far at a limit in real time. The probes go on, so that an
      * impatient caller cannot spoil the result for others.
      */
     public NodeFacts gather(Duration budget, Duration limit) {

@@ -37,7 +37,7 @@ public final class ProbeClock {
         return slowdown(LoadAverage.read(), Runtime.getRuntime().availableProcessors());
     }
 
-    /** The average must be high too, because the probes themselves fill the run queue of an idle machine for a moment. */
+    /** The average must be high too, because the probes themselves briefly fill an idle machine's run queue. */
     static double slowdown(LoadAverage load, int cpus) {
         return load.lastMinute() <= cpus ? 1 : Math.clamp((double) load.runnable() / cpus, 1, MAX_SLOWDOWN);
     }

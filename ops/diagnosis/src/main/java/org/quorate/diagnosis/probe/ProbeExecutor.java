@@ -61,7 +61,7 @@ final class ProbeExecutor {
             return answer.state() == Future.State.SUCCESS ? answer.resultNow() : otherwise;
         }
 
-        /** Returns the result if the probe has already succeeded, and then removes the probe's key from {@code missing}. */
+        /** Returns the result if the probe has already succeeded, and then removes its key from {@code missing}. */
         Optional<T> takeIfDone(Map<String, String> missing) {
             if (answer.state() != Future.State.SUCCESS) {
                 return Optional.empty();

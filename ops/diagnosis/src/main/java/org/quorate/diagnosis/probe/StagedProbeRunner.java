@@ -167,7 +167,7 @@ final class StagedProbeRunner {
         return collect(first, second, startThirdStage(first, second), ha);
     }
 
-    /** Returns the most important facts as far as they are known by now, and lists all others as unknown. Any thread may call it. */
+    /** Returns the main facts that are known by now, and lists all others as unknown. Any thread may call it. */
     NodeFacts soFar() {
         Map<String, String> unknown = new TreeMap<>();
         NodeFacts.ALL_PARTS.forEach(part -> unknown.put(part, NodeFacts.STARVED));
