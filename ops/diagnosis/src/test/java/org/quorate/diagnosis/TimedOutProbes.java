@@ -91,6 +91,9 @@ final class TimedOutProbes {
             case NodeFacts.DEVICE_HISTORY -> withoutEvents(facts, kind -> kind == LoggedEvent.Kind.DEVICE);
             case NodeFacts.HA_FILES -> with(facts, "ha", ha == null ? null : new HaFacts(null, "", ha.events()));
             case NodeFacts.HA_HISTORY -> ha == null ? facts : with(facts, "ha", with(ha, "events", List.of()));
+            case NodeFacts.HA_UNITS -> withoutLocalHa(withoutLocalHa(facts, "instances"), "impediments");
+            case NodeFacts.HA_SERVICES -> withoutLocalHa(facts, "instances");
+            case NodeFacts.HA_STORAGE -> withoutLocalHa(facts, "impediments");
             case NodeFacts.QDISCS ->
                 with(
                         facts,
@@ -117,6 +120,13 @@ final class TimedOutProbes {
             case NodeFacts.PVE_CLUSTER -> with(facts, "pveCluster", "");
             default -> throw new AssertionError("add a case that removes " + probe);
         };
+    }
+
+    private static NodeFacts withoutLocalHa(NodeFacts facts, String list) {
+        HaFacts ha = facts.ha();
+        return ha == null || ha.local() == null
+                ? facts
+                : with(facts, "ha", with(ha, "local", with(ha.local(), list, List.of())));
     }
 
     private static NodeFacts withoutEvents(NodeFacts facts, Predicate<LoggedEvent.Kind> isLost) {
