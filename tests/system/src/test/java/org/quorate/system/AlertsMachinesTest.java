@@ -104,7 +104,7 @@ class AlertsMachinesTest extends HaLeaseTestBase {
         note("  " + pattern + " after another " + secondsBetween(began, Instant.now()) + " s");
     }
 
-    /** The first node may have been cut off or reset during a delivery, but not during that of the failover. */
+    /** Both partitions reach the command and a mailbox, so those can get an alert twice that waited at the cut. */
     private void assertEachTargetHasEachAlertOnce() {
         String ids = "grep -v TEST: /srv/shared/%s | grep -oP '\"id\":\"\\K[^\"]+'";
         List<String> posted = three.output(ids.formatted("webhook")).lines().toList();

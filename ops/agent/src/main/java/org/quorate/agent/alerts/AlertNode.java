@@ -97,7 +97,8 @@ public final class AlertNode {
      */
     public Map<String, AlertStatus> beginRound(List<AlertTarget> targets, Collection<String> peers) {
         senders.keySet().retainAll(targets);
-        targets.forEach(target -> senders.computeIfAbsent(target, _ -> new TargetSender(name, target, ledger)));
+        targets.forEach(target ->
+                senders.computeIfAbsent(target, _ -> new TargetSender(name, target, ledger, env.monotonicMs())));
         roundBeganMs = env.monotonicMs();
         shared = waitingIds();
         List<String> examiners = peers.stream()

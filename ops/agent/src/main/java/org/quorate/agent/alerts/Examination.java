@@ -110,7 +110,7 @@ public record Examination(
         return findings.stream().anyMatch(finding -> finding.key.equals(key));
     }
 
-    /** Returns what could hide a finding: missing facts, and failures or variants that may be reported in its place. */
+    /** Returns what could hide a finding: missing facts, and failures or variants that may take its place. */
     List<String> obstacles(FindingKey key) {
         Set<String> obstacles = new TreeSet<>(gaps);
         for (Sighting other : findings) {

@@ -11,6 +11,9 @@ import java.util.Set;
 
 /** Decides when this node delivers which alert to one target. */
 final class TargetSender {
+    /** A peer whose round began before this node knew the target may still decide to deliver. */
+    private static final long FIRST_DELIVERY_MS = 15_000;
+
     private static final long FIRST_RETRY_MS = 10_000;
     private static final long LONGEST_RETRY_MS = 60_000;
     private static final long FAILING_AFTER_MS = 60_000;
@@ -27,12 +30,13 @@ final class TargetSender {
     private boolean isBusy;
     private String error = "";
     private long failingSinceMs;
-    private long retryAtMs = Long.MIN_VALUE;
+    private long retryAtMs;
 
-    TargetSender(String node, AlertTarget target, AlertLedger ledger) {
+    TargetSender(String node, AlertTarget target, AlertLedger ledger, long nowMs) {
         this.node = node;
         this.target = target;
         this.ledger = ledger;
+        this.retryAtMs = nowMs + FIRST_DELIVERY_MS;
     }
 
     AlertStatus.Target status() {

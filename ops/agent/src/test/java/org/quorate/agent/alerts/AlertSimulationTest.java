@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.agent.alerts.SimulatedAlertCluster.Machine;
 
 class AlertSimulationTest {
-    private static final int SEEDS = Integer.getInteger("alerts.seeds", 20);
+    private static final int SEEDS = Integer.getInteger("alerts.seeds", 30);
 
     private final SimulatedAlertCluster cluster = new SimulatedAlertCluster(3, 1);
     private final Machine first = cluster.machines.getFirst();

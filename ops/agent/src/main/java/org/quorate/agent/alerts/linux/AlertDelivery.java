@@ -168,7 +168,7 @@ public final class AlertDelivery {
         return new String(LinuxManagedHost.INSTANCE.files().bytes(file), UTF_8).strip();
     }
 
-    /** The secrets go through the standard input, because every user can see arguments. A response could repeat them. */
+    /** Secrets go through the standard input, because all users see arguments. A response could repeat them. */
     private String post(AlertTarget target, String body) throws IOException {
         StringBuilder options = new StringBuilder(option("url", target.destination()))
                 .append(option("data-raw", body))
