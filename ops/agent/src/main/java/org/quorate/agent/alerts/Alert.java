@@ -33,6 +33,7 @@ public record Alert(
     static final String FINDING = "finding";
     static final String CLEARED = "cleared";
     static final String OVERFLOW = "overflow";
+    static final String UNMONITORED = "unmonitored";
 
     static final String FAILURE = "failure";
     static final String WARNING = "warning";

@@ -18,6 +18,9 @@ public record AlertFormat(String cluster) {
     /** With up to four bytes for each character, a line stays within the 76 columns of RFC 2047. */
     private static final Pattern ENCODED_WORD = Pattern.compile(".{1,9}");
 
+    /** The beginnings of mentions and disguised links in chat services, which a space turns into text. */
+    private static final Pattern CHAT_MARKUP = Pattern.compile("<(?=\\S)|(?<!\\w)@(?=\\w)|](?=\\()");
+
     /** Returns one line. */
     public String subject(Alert alert) {
         String label = alert.kind().equals(Alert.FINDING) ? alert.severity() : alert.kind();
@@ -48,7 +51,7 @@ public record AlertFormat(String cluster) {
                 .put("code", alert.code().isEmpty() ? null : alert.code())
                 .put("node", alert.node().isEmpty() ? null : alert.node())
                 .put("summary", alert.summary())
-                .put("text", text(alert));
+                .put("text", CHAT_MARKUP.matcher(text(alert)).replaceAll("$0 "));
         alert.clears().forEach(json.putArray("clears")::add);
         return json.toString();
     }

@@ -59,7 +59,7 @@ public final class AlertLedger {
     /**
      * The form in which a ledger is stored and exchanged.
      *
-     * @param closed the ids of the cleared findings and of the reported events, each with its logical time
+     * @param closed the cleared findings, the handled events and the nodes that report events, each with its logical time
      */
     public record Snapshot(List<Entry> entries, List<OpenFinding> open, Map<String, Long> closed) {}
 

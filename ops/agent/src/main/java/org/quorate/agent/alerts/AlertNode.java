@@ -1,5 +1,6 @@
 package org.quorate.agent.alerts;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -60,6 +61,7 @@ public final class AlertNode {
     private final Map<String, Long> silentSinceMs = new HashMap<>();
 
     private Map<String, AlertStatus> answers = Map.of();
+    private Set<String> listed = Set.of();
     private List<String> asked = List.of();
     private boolean hasAskedAll;
     private Set<String> shared = Set.of();
@@ -67,6 +69,7 @@ public final class AlertNode {
 
     private boolean isExamining;
     private boolean isDoctorRunning;
+    private boolean hasDoctorFailed;
     private boolean isExaminationUrgent = true;
     private long examinationBeganMs;
     private long unfitUntilMs = Long.MIN_VALUE;
@@ -101,6 +104,7 @@ public final class AlertNode {
                 senders.computeIfAbsent(target, _ -> new TargetSender(name, target, ledger, env.monotonicMs())));
         roundBeganMs = env.monotonicMs();
         shared = waitingIds();
+        listed = Set.copyOf(peers);
         List<String> examiners = peers.stream()
                 .filter(peer -> answers.containsKey(peer) && answers.get(peer).isExamining())
                 .toList();
@@ -115,9 +119,9 @@ public final class AlertNode {
      * Ends the round.
      *
      * @param received the authenticated answers, by peer
-     * @param log this node's HA events, oldest first
+     * @param log this node's HA events, oldest first; {@code null} until they have been read
      */
-    public void endRound(Map<String, AlertStatus> received, List<HaFacts.Event> log) {
+    public void endRound(Map<String, AlertStatus> received, @Nullable List<HaFacts.Event> log) {
         long nowMs = env.monotonicMs();
         received.values().forEach(answer -> merge(answer.ledger()));
         if (nowMs - roundBeganMs > ROUND_LIMIT_MS) {
@@ -134,8 +138,13 @@ public final class AlertNode {
                                 ? peer.node().compareTo(name) < 0
                                 : peer.canExamine());
         examineIfDue(nowMs);
+        if (isExamining && !canExamine() && isDoctorBroken()) {
+            reportBrokenDoctor();
+        }
         boolean isSettled = silentSinceMs.values().stream().allMatch(since -> nowMs - since >= GRACE_MS);
-        events.update(log, additionTimes().min().orElse(Long.MAX_VALUE), env.wallMs());
+        if (log != null) {
+            events.update(log, additionTimes().min().orElse(Long.MAX_VALUE), env.wallMs());
+        }
         trim();
         if (isSettled) {
             senders.forEach((target, sender) ->
@@ -155,6 +164,12 @@ public final class AlertNode {
         if (env.monotonicMs() - roundBeganMs > ROUND_LIMIT_MS + ROUND_MS) {
             return Optional.empty();
         }
+        // A removed node still has the key. It would raise again whatever the cluster clears.
+        if (request != null
+                && !listed.contains(request.node())
+                && answers.values().stream().noneMatch(peer -> peer.node().equals(request.node()))) {
+            return Optional.empty();
+        }
         if (request != null && request.ledger() != null) {
             Set<String> before = waitingIds();
             merge(request.ledger());
@@ -168,12 +183,18 @@ public final class AlertNode {
 
     /** @param result {@code null} if the doctor has failed */
     public void onExamined(@Nullable Examination result) {
-        if (result == null || isExaminationOverdue()) {
+        hasDoctorFailed = result == null || isExaminationOverdue();
+        // A doctor that gets no facts from nodes that are alive would hide their faults, so one of them takes over.
+        boolean isBlind = result != null
+                && !result.seesOthers()
+                && !isExaminationUrgent
+                && answers.values().stream().anyMatch(AlertStatus::canExamine);
+        if (hasDoctorFailed || isBlind) {
             unfitUntilMs = env.monotonicMs() + 5 * EXAMINE_EVERY_MS;
             findings.interrupt();
         }
         isDoctorRunning = false;
-        examination = result;
+        examination = isBlind ? null : result;
         env.wake();
     }
 
@@ -194,7 +215,7 @@ public final class AlertNode {
             if (ledger.open().size() >= FindingTracker.MAX_OPEN) {
                 problems.add(FindingTracker.MAX_OPEN + " findings are open, so further ones may not be sent");
             }
-            if (!canExamine()) {
+            if (isDoctorBroken()) {
                 problems.add("the last examination of the cluster has failed or has taken too long");
             }
         }
@@ -226,6 +247,29 @@ public final class AlertNode {
 
     private boolean isExaminationOverdue() {
         return env.monotonicMs() - examinationBeganMs > EXAMINATION_LIMIT_MS;
+    }
+
+    private boolean isDoctorBroken() {
+        return hasDoctorFailed || (isDoctorRunning && isExaminationOverdue());
+    }
+
+    /** No finding can report that there are no examinations. The id allows one alert a day. */
+    private void reportBrokenDoctor() {
+        String id =
+                Alert.idOf(Alert.UNMONITORED + Duration.ofMillis(env.wallMs()).toDays());
+        enqueue(
+                id,
+                new Alert(
+                        id,
+                        Alert.UNMONITORED,
+                        Alert.WARNING,
+                        env.wallMs(),
+                        name,
+                        "",
+                        "",
+                        "No node could examine the cluster, so findings may not be sent.",
+                        List.of("Run 'quorate doctor' and 'journalctl -u quorate-api'."),
+                        List.of()));
     }
 
     private boolean canExamine() {

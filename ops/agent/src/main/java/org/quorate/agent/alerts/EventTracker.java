@@ -28,6 +28,8 @@ final class EventTracker {
     /** In a flood of events, the ledger can forget one that the log still has. */
     private Set<HaFacts.Event> previous = Set.of();
 
+    private boolean hasRead;
+
     /** @param queue receives each alert with its subject */
     EventTracker(String node, AlertLedger ledger, BiConsumer<String, Alert> queue) {
         this.node = node;
@@ -37,9 +39,19 @@ final class EventTracker {
 
     /** Raises one alert for the new events of each kind, because a node may fail with hundreds of guests. */
     void update(List<HaFacts.Event> log, long notBeforeMs, long wallMs) {
-        log.stream()
-                .filter(event ->
-                        KINDS.containsKey(event.kind()) && event.atMs() >= Math.max(notBeforeMs, wallMs - MAX_AGE_MS))
+        List<HaFacts.Event> relevant =
+                log.stream().filter(event -> KINDS.containsKey(event.kind())).toList();
+        if (!hasRead && !ledger.isClosed(node)) {
+            // Times decide only when a node first takes part, because its clock can be wrong after a reset. The mark
+            // comes first, so that the ledger forgets it before any of the events.
+            ledger.close(node);
+            relevant.stream()
+                    .filter(event ->
+                            event.atMs() < Math.max(notBeforeMs, wallMs - MAX_AGE_MS) || ledger.isClosed(idOf(event)))
+                    .forEach(event -> ledger.close(idOf(event)));
+        }
+        hasRead = true;
+        relevant.stream()
                 .filter(event -> !previous.contains(event) && !ledger.isClosed(idOf(event)))
                 .collect(Collectors.groupingBy(
                         event -> KINDS.get(event.kind()), LinkedHashMap::new, Collectors.toList()))

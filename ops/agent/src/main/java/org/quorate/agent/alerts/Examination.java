@@ -27,9 +27,15 @@ import org.quorate.diagnosis.finding.Severity;
  * @param muted the groups of the findings that persist, but are acknowledged or folded under a cause
  * @param absentNodes the ids of the listed nodes that are no members
  * @param gaps the missing facts: {@code ID/} for all of a node, and {@code ID/PROBE} for a part
+ * @param seesOthers whether any other node has given its facts
  */
 public record Examination(
-        long atMs, List<Sighting> findings, Set<String> muted, Set<Long> absentNodes, Set<String> gaps) {
+        long atMs,
+        List<Sighting> findings,
+        Set<String> muted,
+        Set<Long> absentNodes,
+        Set<String> gaps,
+        boolean seesOthers) {
     private static final Pattern CODE = Pattern.compile("QR-[A-Z]+-\\d+");
 
     /** A finding as an alert needs it. */
@@ -72,7 +78,8 @@ public record Examination(
                         .toList(),
                 muted,
                 absent,
-                gaps);
+                gaps,
+                cluster.nodes().size() > 1);
     }
 
     private static Set<String> missingParts(@Nullable NodeFacts facts) {

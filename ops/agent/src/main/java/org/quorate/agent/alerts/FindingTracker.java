@@ -18,8 +18,8 @@ final class FindingTracker {
     /** This also bounds the alerts of a finding whose wording keeps changing. */
     static final int MAX_VARIANTS = 16;
 
-    /** A finding that is present only in every other routine examination is still raised. */
-    private static final long REMEMBER_MS = 180_000;
+    /** A finding that flaps at about the rate of the examinations is missed by several in a row. */
+    private static final long REMEMBER_MS = 600_000;
 
     private final String node;
     private final AlertLedger ledger;

@@ -116,7 +116,7 @@ class AlertSimulationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"crash", "pause", "doctor", "target"})
+    @ValueSource(strings = {"crash", "pause", "doctor", "blind", "target"})
     void anotherNodeTakesOverAndRepeatsNothing(String fault) {
         cluster.find("A", false, "old");
         first.recover("web");
@@ -124,6 +124,7 @@ class AlertSimulationTest {
         switch (fault) {
             case "crash" -> first.isOn = false;
             case "pause" -> first.isPaused = true;
+            case "blind" -> first.isBlind = true;
             case "doctor" -> first.doctorHangs = true;
             default -> first.hangingTargets.add(MAIL);
         }
@@ -135,6 +136,31 @@ class AlertSimulationTest {
         assertSent("failover web", "finding old", "finding new");
         cluster.machines.forEach(Machine::boot);
         assertSent("failover web", "finding old", "finding new");
+    }
+
+    @Test
+    void aRemovedNodeSharesNothingWithTheCluster() {
+        first.isRemoved = true;
+        first.recover("web");
+        assertSent("failover web");
+        assertThat(cluster.machines.getLast().node.snapshot().entries()).isEmpty();
+    }
+
+    @Test
+    void aClusterThatNobodyCanExamineIsReportedOnce() {
+        cluster.machines.forEach(machine -> machine.doctorHangs = true);
+        cluster.run(1800);
+        assertThat(cluster.received(MAIL)).map(Alert::kind).containsExactly(Alert.UNMONITORED);
+    }
+
+    @Test
+    void oldEventsAreSkippedButNotOneWithAWrongTime() {
+        first.skewMs = -2 * cluster.nowMs;
+        first.recover("old");
+        assertSent();
+        first.recover("new");
+        first.boot();
+        assertSent("failover new");
     }
 
     @Test

@@ -77,9 +77,11 @@ final class SimulatedAlertCluster {
         boolean isOn;
         boolean isPaused;
         boolean doctorHangs;
+        boolean isBlind;
+        boolean isRemoved;
 
         private final List<HaFacts.Event> events = new ArrayList<>();
-        private final long skewMs = random.nextInt(7_200_000);
+        long skewMs = random.nextInt(7_200_000);
         private AlertLedger.@Nullable Snapshot disk;
         private int boots;
         private int rounds;
@@ -126,6 +128,7 @@ final class SimulatedAlertCluster {
             Map<String, AlertStatus> sent = node.beginRound(
                     targets,
                     machines.stream()
+                            .filter(peer -> !peer.isRemoved)
                             .map(peer -> peer.name)
                             .filter(peer -> !peer.equals(name))
                             .toList());
@@ -178,7 +181,12 @@ final class SimulatedAlertCluster {
         public void examine() {
             examinations++;
             Examination result = new Examination(
-                    wallMs(), List.copyOf(findings), Set.copyOf(muted), Set.copyOf(absentNodes), Set.copyOf(gaps));
+                    wallMs(),
+                    isBlind ? List.of() : List.copyOf(findings),
+                    Set.copyOf(muted),
+                    Set.copyOf(absentNodes),
+                    Set.copyOf(gaps),
+                    !isBlind);
             if (!doctorHangs) {
                 after(random.nextInt(5000), () -> node.onExamined(result));
             }

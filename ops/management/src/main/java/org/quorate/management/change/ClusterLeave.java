@@ -154,6 +154,7 @@ public final class ClusterLeave {
                 JoinToken.DIRECTORY,
                 PendingJoin.FILE,
                 QdeviceCertificateSync.SHARED,
+                EtcPve.ALERT_TARGETS,
                 EtcPve.PRIVATE.resolve("lock"),
                 EtcPve.PRIVATE.resolve("removed-nodes"),
                 EtcPve.ROOT.resolve("ha"),

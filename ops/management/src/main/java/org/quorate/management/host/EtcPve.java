@@ -18,6 +18,7 @@ import org.quorate.management.spi.FileAccess;
 public final class EtcPve {
     public static final Path ROOT = StandardPaths.ETC_PVE;
     public static final Path PRIVATE = ROOT.resolve("priv");
+    public static final Path ALERT_TARGETS = PRIVATE.resolve("alerts.json");
     public static final Path NODES = ROOT.resolve("nodes");
     public static final Path COROSYNC_CONF = ROOT.resolve("corosync.conf");
     /**

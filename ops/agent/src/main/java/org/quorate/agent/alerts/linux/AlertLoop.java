@@ -3,18 +3,19 @@ package org.quorate.agent.alerts.linux;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.quorate.agent.alerts.Alert;
 import org.quorate.agent.alerts.AlertFormat;
 import org.quorate.agent.alerts.AlertLedger;
@@ -48,6 +49,7 @@ final class AlertLoop implements AlertNode.Environment {
     private final Supplier<JsonNode> members;
     private final OperatorConsole log;
     private final AlertNode node;
+    private final AlertProtocol protocol;
     private final AlertClient client;
     private final LedgerFile file;
     private final AlertDelivery delivery = AlertDelivery.onThisMachine();
@@ -58,9 +60,9 @@ final class AlertLoop implements AlertNode.Environment {
     private volatile AlertSettings settings;
     private volatile boolean isStopped;
     private volatile byte[] corosyncConf = new byte[0];
-    private volatile List<HaFacts.Event> events = List.of();
+    private volatile @Nullable List<HaFacts.Event> events;
     private volatile AlertFormat format;
-    private Future<?> diskWork = CompletableFuture.completedFuture(true);
+    private final Map<String, Future<?>> diskWork = new HashMap<>();
     private boolean isRestored;
 
     /** @param members returns the last known content of {@code /etc/pve/.members} */
@@ -75,6 +77,7 @@ final class AlertLoop implements AlertNode.Environment {
         this.cluster = cluster;
         this.members = members;
         this.log = log;
+        this.protocol = new AlertProtocol(settings);
         this.client = new AlertClient(settings);
         this.file = new LedgerFile(AlertSettings.LOCAL_COPY.resolveSibling("ledger.json"), settings);
         this.format = new AlertFormat(name);
@@ -107,12 +110,11 @@ final class AlertLoop implements AlertNode.Environment {
     }
 
     byte[] serve(Exchange exchange) throws IOException {
-        return new AlertProtocol(settings)
-                .serve(
-                        exchange,
-                        request -> answer(request)
-                                .map(status -> new AlertProtocol.Response(
-                                        status, request.test().isEmpty() ? "" : test(request.test()))));
+        return protocol.serve(
+                exchange,
+                request -> answer(request)
+                        .map(status -> new AlertProtocol.Response(
+                                status, request.test().isEmpty() ? "" : test(request.test()))));
     }
 
     private synchronized Optional<AlertStatus> answer(AlertProtocol.Request request) {
@@ -177,18 +179,24 @@ final class AlertLoop implements AlertNode.Environment {
 
     /** A disk that fails or hangs stops no alert, because the other nodes have the ledger too. */
     private void useDisk(Duration patience) {
-        if (!diskWork.isDone()) {
-            return;
+        useDisk(
+                "reading corosync.conf",
+                patience,
+                () -> corosyncConf = LinuxManagedHost.INSTANCE.files().bytes(StandardPaths.COROSYNC_CONF));
+        useDisk("reading the HA events", patience, () -> events = HaHistoryProbe.read(HaAutostart.STATE));
+        useDisk("keeping the ledger on disk", patience, this::restoreOrStore);
+    }
+
+    private void useDisk(String what, Duration patience, Step step) {
+        diskWork.values().removeIf(Future::isDone);
+        if (!diskWork.containsKey(what)) {
+            Future<Boolean> work = Background.call(() -> {
+                step.run();
+                return true;
+            });
+            diskWork.put(what, work);
+            attempt(what, () -> Background.await(work, patience));
         }
-        diskWork = Background.call(() -> {
-            attempt(
-                    "reading corosync.conf",
-                    () -> corosyncConf = LinuxManagedHost.INSTANCE.files().bytes(StandardPaths.COROSYNC_CONF));
-            attempt("keeping the ledger on disk", this::restoreOrStore);
-            attempt("reading the HA events", () -> events = HaHistoryProbe.read(HaAutostart.STATE));
-            return true;
-        });
-        attempt("waiting for the disk", () -> Background.await(diskWork, patience));
     }
 
     private void restoreOrStore() throws IOException {
@@ -196,8 +204,8 @@ final class AlertLoop implements AlertNode.Environment {
             file.write(snapshot());
             return;
         }
-        isRestored = true;
         Optional<AlertLedger.Snapshot> stored = file.read();
+        isRestored = true;
         synchronized (this) {
             stored.ifPresent(node::merge);
         }

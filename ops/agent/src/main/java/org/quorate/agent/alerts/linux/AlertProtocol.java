@@ -9,7 +9,9 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.quorate.agent.alerts.AlertStatus;
@@ -23,7 +25,7 @@ import org.quorate.management.OperationException;
 /**
  * The requests between the nodes, on the HTTPS port. Certificates are not verified, because they depend on /etc/pve.
  * Instead both sides prove that they have the key of the {@link AlertSettings}. A response is bound to its request. A
- * request could be replayed, which merges nothing new, and never counts as a sign of life. No message has a secret.
+ * status could be replayed, which merges nothing new, and never counts as a sign of life. No message has a secret.
  */
 final class AlertProtocol {
     static final String PATH = "/quorate/alerts";
@@ -54,6 +56,9 @@ final class AlertProtocol {
 
     private final byte[] key;
 
+    /** The digests of the tests that were served, so that none runs twice. Only root can add to them. */
+    private final Set<String> tests = ConcurrentHashMap.newKeySet();
+
     AlertProtocol(AlertSettings settings) {
         this.key = settings.key().getBytes(UTF_8);
     }
@@ -66,7 +71,7 @@ final class AlertProtocol {
                 transport.post(Map.of(PARAMETER, message), Map.of(DIGEST, digest, PROOF, requestProof(digest)));
         if (response.status() != HttpURLConnection.HTTP_OK) {
             throw new IOException("HTTP status " + response.status()
-                    + "; the node lacks the current targets, has stalled, or runs an older release");
+                    + "; the node lacks the current targets or node list, has stalled, or runs an older release");
         }
         if (!areEqual(responseProof(digest, response.body()), response.headers().getOrDefault(PROOF, ""))) {
             throw new IOException("the answer is not authenticated");
@@ -83,8 +88,12 @@ final class AlertProtocol {
         }
         exchange.markAuthenticated();
         byte[] json = Base64.getUrlDecoder().decode(Arrays.copyOfRange(form, PARAMETER.length() + 1, form.length));
-        Response response = handler.apply(FactsJson.MAPPER.readValue(json, Request.class))
-                .orElseThrow(() -> new OperationException("alerting has stalled on this node"));
+        Request request = FactsJson.MAPPER.readValue(json, Request.class);
+        if (!request.test.isEmpty() && !tests.add(digest)) {
+            throw new OperationException("this test has already been sent");
+        }
+        Response response = handler.apply(request)
+                .orElseThrow(() -> new OperationException("this node has stalled, or does not list the sender"));
         byte[] body = FactsJson.MAPPER.writeValueAsBytes(new Envelope(response));
         exchange.setHeader(PROOF, responseProof(digest, body));
         return body;

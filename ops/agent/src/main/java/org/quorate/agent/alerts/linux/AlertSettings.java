@@ -26,7 +26,7 @@ import org.quorate.management.spi.FileAccess;
  *     authkey is one of the things to report.
  */
 public record AlertSettings(int version, String key, List<AlertTarget> targets) {
-    static final Path SHARED = EtcPve.PRIVATE.resolve("alerts.json");
+    static final Path SHARED = EtcPve.ALERT_TARGETS;
     static final Path LOCAL_COPY = Path.of("/var/lib/quorate/alerts/targets.json");
 
     private static final int VERSION = 1;

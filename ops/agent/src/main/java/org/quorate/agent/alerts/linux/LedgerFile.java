@@ -2,9 +2,11 @@ package org.quorate.agent.alerts.linux;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -29,14 +31,20 @@ final class LedgerFile {
         this.owner = Sha256.hex(settings.key().getBytes(UTF_8));
     }
 
-    /** Throws if the file is damaged, or of another version. */
+    /** Moves a file aside that is damaged or of another version, and throws. Any failure can thus be retried. */
     Optional<AlertLedger.Snapshot> read() throws IOException {
         if (Files.notExists(file)) {
             return Optional.empty();
         }
-        Content content = FactsJson.MAPPER.readValue(Files.readAllBytes(file), Content.class);
+        Content content;
+        try {
+            content = FactsJson.MAPPER.readValue(Files.readAllBytes(file), Content.class);
+        } catch (JsonProcessingException damaged) {
+            content = null;
+        }
         if (content == null || content.version != VERSION) {
-            throw new IOException(file + " is not of version " + VERSION);
+            Path aside = Files.move(file, Path.of(file + ".unreadable"), StandardCopyOption.REPLACE_EXISTING);
+            throw new IOException("the ledger is damaged or not of version " + VERSION + ", and is now " + aside);
         }
         stored = content.owner.equals(owner) ? content.ledger : null;
         return Optional.ofNullable(stored);

@@ -52,6 +52,12 @@ class AlertDeliveryTest {
     }
 
     @Test
+    void noTextBecomesAMentionInAChat() {
+        assertThat(FORMAT.json(Alert.test("<!here> @all [a](b) pg@main", 0)))
+                .contains("TEST: Alerts from < !here> @ all [a] (b) pg@main");
+    }
+
+    @Test
     void aCommandGetsTheAlertAsText() throws IOException {
         assertThat(runScript("{ cat; printenv QUORATE_ALERT_TEXT; } >$0.out", 20))
                 .isEmpty();

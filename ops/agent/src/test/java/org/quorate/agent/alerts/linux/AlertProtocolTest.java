@@ -18,6 +18,7 @@ class AlertProtocolTest {
             new AlertStatus("n1", true, true, List.of(new AlertStatus.Target("t", 1, 2, true, 3, "ä")), "d", null);
     private static final AlertProtocol.Request REQUEST = new AlertProtocol.Request(STATUS, "t");
 
+    private final AlertProtocol server = withKey("right");
     private final List<AlertProtocol.Request> served = new ArrayList<>();
     private final List<ApiClient.Response> responses = new ArrayList<>();
 
@@ -28,13 +29,23 @@ class AlertProtocolTest {
     private ApiClient.Response post(Map<String, String> form, Map<String, String> headers) throws IOException {
         FakeExchange exchange = new FakeExchange("POST /", "message=" + form.get("message"), "192.0.2.1");
         headers.forEach(exchange::with);
-        byte[] body = withKey("right").serve(exchange, request -> {
+        byte[] body = server.serve(exchange, request -> {
             served.add(request);
             return Optional.of(new AlertProtocol.Response(STATUS, ""));
         });
         responses.add(new ApiClient.Response(
                 200, "", Map.of("Quorate-Proof", exchange.responseHeader("Quorate-Proof")), "", body));
         return responses.getLast();
+    }
+
+    @Test
+    void aRepeatedRequestSendsNoSecondTest() {
+        assertThatThrownBy(() -> withKey("right").send(REQUEST, (form, headers) -> {
+                    var _ = post(form, headers);
+                    return post(form, headers);
+                }))
+                .hasMessageContaining("already");
+        assertThat(served).hasSize(1);
     }
 
     @Test

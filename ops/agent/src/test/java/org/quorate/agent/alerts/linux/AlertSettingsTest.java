@@ -66,6 +66,7 @@ class AlertSettingsTest {
                 .isEmpty();
         Files.writeString(path, "{");
         file.write(ledger);
-        assertThatThrownBy(file::read).isInstanceOf(IOException.class);
+        assertThatThrownBy(file::read).hasMessageContaining("damaged");
+        assertThat(file.read()).isEmpty();
     }
 }
