@@ -2,12 +2,15 @@ package org.quorate.management.ha;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
+import org.quorate.ha.placement.CompiledRules;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
@@ -23,6 +26,7 @@ public final class HaDrain {
     private final boolean hasQueuedCommands;
     private final HaSnapshot snapshot;
     private final ManagerStatus status;
+    private final CompiledRules rules;
     private final boolean isShuttingDown;
 
     private HaDrain(HaFiles files) {
@@ -30,6 +34,7 @@ public final class HaDrain {
         hasQueuedCommands = files.store.hasCommands();
         snapshot = files.snapshot();
         status = snapshot.status();
+        rules = files.compiledRules();
         isShuttingDown = files.store
                 .readShutdownOrder()
                 .concerns(
@@ -79,6 +84,26 @@ public final class HaDrain {
     /** Returns the running services that the end of the node's maintenance would bring back. */
     public List<String> displacedFrom(String node) {
         return services(entry -> entry.state.isActive() && node.equals(entry.maintenanceNode));
+    }
+
+    /**
+     * Returns one service of each group that is still away from the node. Services with a positive affinity or a start
+     * order hold each other where they are, so the master moves them back only on a command.
+     */
+    public List<String> groupsAwayFrom(String node) {
+        // The partners get the same command, so a VM must stand for its group in order to migrate live.
+        List<String> away = displacedFrom(node).stream()
+                .filter(Predicate.not(activeOn(node)::contains))
+                .sorted(Comparator.comparing(sid -> !ServiceIds.migratesLive(sid)))
+                .toList();
+        List<String> groups = new ArrayList<>();
+        for (String sid : away) {
+            if (!rules.positivePartners(sid).isEmpty()
+                    && groups.stream().noneMatch(rules.positivePartners(sid)::contains)) {
+                groups.add(sid);
+            }
+        }
+        return groups;
     }
 
     /** Returns a sentence for each service that has failed. */

@@ -1,5 +1,6 @@
 package org.quorate.management.rolling;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -7,11 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.quorate.ha.ServiceIds;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ha.HaDrain;
 import org.quorate.management.ha.HaHost;
 import org.quorate.management.ha.HaOperations;
+import org.quorate.management.ha.HaRequest;
 import org.quorate.management.host.ClusterWideLock;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
@@ -24,7 +27,7 @@ import org.quorate.management.spi.FileAccess;
 
 /**
  * Takes this node's turn in a rolling operation, and pauses the operation if another node's step is overdue. One thread
- * calls it every few seconds. It keeps only timers in memory, so its process may end at any moment.
+ * calls it every few seconds. It keeps nothing vital in memory, so its process may end at any moment.
  */
 public final class RollingRunner {
     /** The highest revision that this node has seen, by which it recognizes a restored state file. */
@@ -52,6 +55,7 @@ public final class RollingRunner {
     private long unblockedAtNanos;
     private long unsettledAtNanos;
     private long seenRevision;
+    private boolean hasRecalledGroups;
 
     public RollingRunner(ManagedHost host, ClusterInspector inspector, OperatorConsole log) {
         this.host = host;
@@ -119,6 +123,7 @@ public final class RollingRunner {
         long now = host.time().nanoTime();
         if (!state.position().equals(timed)) {
             timed = state.position();
+            hasRecalledGroups = false;
             unblockedAtNanos = now;
             unsettledAtNanos = now;
         }
@@ -178,7 +183,8 @@ public final class RollingRunner {
         }
         // The operation may have been paused since the first step.
         Map<String, String> _ = checks.requireTurnsPossible(List.of(node));
-        return setMaintenance(state, true);
+        request(state, HaRequest.ENABLE_MAINTENANCE, Map.of("node", node));
+        return state;
     }
 
     private RollingState moveBack(RollingState state, RollingChecks checks) throws IOException {
@@ -188,6 +194,11 @@ public final class RollingRunner {
             return advanced(state);
         }
         if (!ha.isMaintenanceRequested(node) || ha.hasQueuedCommands()) {
+            if (!hasRecalledGroups
+                    && ha.obstacles().isEmpty()
+                    && !ha.groupsAwayFrom(node).isEmpty()) {
+                return recallGroups(state, ha, checks);
+            }
             return awaitServices(
                     state,
                     ha,
@@ -197,16 +208,30 @@ public final class RollingRunner {
                             : ha.activeOn(node).isEmpty() ? Duration.ZERO : SETTLING);
         }
         checks.requireStartable(checks.requireVerified(), ha.displacedFrom(node), node);
-        return setMaintenance(state, false);
+        request(state, HaRequest.DISABLE_MAINTENANCE, Map.of("node", node));
+        return state;
     }
 
-    private RollingState setMaintenance(RollingState state, boolean isOn) throws IOException {
+    /** Asks only once, because the master refuses a move that a rule forbids. */
+    private RollingState recallGroups(RollingState state, HaDrain ha, RollingChecks checks) throws IOException {
+        String node = state.node();
+        checks.requireStartable(checks.requireVerified(), ha.displacedFrom(node), node);
+        for (String sid : ha.groupsAwayFrom(node)) {
+            request(
+                    state,
+                    ServiceIds.migratesLive(sid) ? HaRequest.MIGRATE : HaRequest.RELOCATE,
+                    Map.of("sid", sid, "node", node));
+        }
+        hasRecalledGroups = true;
+        return state;
+    }
+
+    private void request(RollingState state, HaRequest request, Map<String, String> parameters) throws IOException {
         // The checks take seconds, in which the operator may have paused the operation.
         if (file.read().equals(Optional.of(state))) {
-            new HaOperations(HaHost.of(host), log).setMaintenance(state.node(), isOn);
+            JsonNode _ = new HaOperations(HaHost.of(host), log).run(request, parameters);
         }
         unsettledAtNanos = host.time().nanoTime();
-        return state;
     }
 
     private RollingState awaitServices(RollingState state, HaDrain ha, List<String> staying, Duration calm) {

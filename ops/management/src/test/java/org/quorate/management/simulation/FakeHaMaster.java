@@ -34,13 +34,16 @@ final class FakeHaMaster {
         FakeFiles files = members.getFirst().files;
         ManagerStatus status = status(members.getFirst());
         status.timestamp = cluster.now().getEpochSecond();
+        // Several services stand for one group, which the real master moves back only on a command.
+        boolean returns = status.services.size() == 1 || files.content(COMMANDS).startsWith("migrate ");
         files.content(COMMANDS)
                 .lines()
+                .filter(line -> line.contains("maintenance"))
                 .forEach(line -> status.maintenanceRequests.put(
                         line.substring(line.indexOf(' ') + 1), line.startsWith("enable")));
         members.forEach(node -> status.nodes.put(
                 node.label, status.isMaintenanceRequested(node.label) ? NodeState.MAINTENANCE : NodeState.ONLINE));
-        status.services.values().forEach(entry -> place(entry, status));
+        status.services.values().forEach(entry -> place(entry, status, returns));
         try {
             files.write(COMMANDS, "");
             files.write(STATUS, ManagerStatusJson.format(status));
@@ -54,7 +57,7 @@ final class FakeHaMaster {
         }
     }
 
-    private static void place(ServiceEntry entry, ManagerStatus status) {
+    private static void place(ServiceEntry entry, ManagerStatus status, boolean returns) {
         String from = entry.node;
         if (!status.isOnline(from)) {
             entry.maintenanceNode = from;
@@ -62,7 +65,7 @@ final class FakeHaMaster {
                     .filter(status::isOnline)
                     .findFirst()
                     .orElse(from);
-        } else if (entry.maintenanceNode != null && status.isOnline(entry.maintenanceNode)) {
+        } else if (returns && entry.maintenanceNode != null && status.isOnline(entry.maintenanceNode)) {
             entry.node = entry.maintenanceNode;
             entry.maintenanceNode = null;
         }

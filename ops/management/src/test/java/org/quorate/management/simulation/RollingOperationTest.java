@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.store.PveStore;
 import org.quorate.management.change.ClusterLeave;
 import org.quorate.management.ha.HaHost;
@@ -93,6 +95,18 @@ class RollingOperationTest {
                         assertThat(node.jobs.begun).containsExactly("before-0", "command-0", "reboot-0", "after-0"));
         assertThat(ha().servicesOn("a")).containsKey("vm:500");
         assertThat(ha().nodes.values()).containsExactly(NodeState.ONLINE, NodeState.ONLINE, NodeState.MAINTENANCE);
+    }
+
+    @Test
+    void servicesThatHoldEachOtherAreMovedBack() {
+        ManagerStatus status = ha();
+        status.services.put("vm:501", new ServiceEntry(ServiceState.STARTED, "a", "other"));
+        write(PveStore.MANAGER_STATUS, ManagerStatusJson.format(status));
+        write("ha/resources.cfg", "vm: 500\n\nvm: 501\n");
+        write("ha/rules.cfg", "resource-affinity: pair\n\taffinity positive\n\tresources vm:500,vm:501\n");
+        succeeds(start(cluster, new RollingPlan(List.of("a"), List.of(), true, "", "", false, true, 600)));
+        ends(Status.DONE, "");
+        assertThat(ha().servicesOn("a")).containsOnlyKeys("vm:500", "vm:501");
     }
 
     @Test
