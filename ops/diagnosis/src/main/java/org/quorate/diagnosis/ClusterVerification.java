@@ -3,8 +3,10 @@ package org.quorate.diagnosis;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.quorate.diagnosis.check.join.RollingInProgressCheck;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.Acknowledgements;
@@ -17,6 +19,9 @@ import org.quorate.diagnosis.health.NodeVerification;
 
 /** Decides whether a cluster works well enough to take a node out. Warnings about mere risks do not count. */
 public final class ClusterVerification {
+    private static final Pattern SHARED_KEY =
+            Pattern.compile("cluster_name|transport|secauth|crypto_(cipher|hash)|mcastport|nodelist");
+
     private ClusterVerification() {}
 
     /** Returns a sentence for each failure, each malfunction, and each node whose facts are missing. */
@@ -36,10 +41,16 @@ public final class ClusterVerification {
                         + (answer.failure().isEmpty() ? "" : ": " + answer.failure())));
         for (RespondingNode node : cluster.nodes()) {
             NodeVerification.malfunctions(cluster, node).stream()
-                    .filter(malfunction -> !awaitsRestart(malfunction, node.id()))
+                    .filter(malfunction -> !(awaitsRestart(malfunction, node.id()) && couldRejoin(node.facts())))
                     .forEach(malfunction -> faults.add(malfunction.headline()));
         }
         return faults.stream().map(TextFormatting::printable).toList();
+    }
+
+    /** Returns whether the node's file has the running values of the settings that all members must share. */
+    private static boolean couldRejoin(NodeFacts facts) {
+        return !facts.written().nodes().isEmpty()
+                && facts.written().differences(facts.settings()).stream().noneMatch(SHARED_KEY.asPredicate());
     }
 
     /** A corosync.conf that is not in force yet is a common reason for a rolling restart. */

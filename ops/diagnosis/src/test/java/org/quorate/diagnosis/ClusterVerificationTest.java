@@ -18,6 +18,13 @@ class ClusterVerificationTest {
     }
 
     @Test
+    void aSettingWithWhichARestartedNodeCouldNotRejoinIsAFault() {
+        FakeClusterFacts cluster = new FakeClusterFacts(3).all("/tree/settings/values/totem.cluster_name", "other");
+        IntStream.rangeClosed(1, 3).forEach(id -> cluster.file(id, "totem.cluster_name", "other"));
+        assertThat(ClusterVerification.faults(cluster.facts())).anyMatch(fault -> fault.contains("in force"));
+    }
+
+    @Test
     void aLinkThatIsDownAndAMissingOrUnprovenAnswerAreFaults() {
         assertThat(ClusterVerification.faults(new FakeClusterFacts(3).down(2, 1).facts()))
                 .anyMatch(fault -> fault.contains("link 1"));

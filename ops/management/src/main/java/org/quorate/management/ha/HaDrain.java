@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
@@ -99,7 +101,7 @@ public final class HaDrain {
         List<String> groups = new ArrayList<>();
         for (String sid : away) {
             if (!rules.positivePartners(sid).isEmpty()
-                    && groups.stream().noneMatch(rules.positivePartners(sid)::contains)) {
+                    && rules.positivePartners(sid).stream().noneMatch(groups::contains)) {
                 groups.add(sid);
             }
         }
@@ -110,6 +112,20 @@ public final class HaDrain {
     public List<String> failures() {
         return services(entry -> entry.shownState() == ServiceState.ERROR).stream()
                 .map(sid -> sid + " has failed; see 'ha-manager explain " + sid + "'")
+                .toList();
+    }
+
+    /** Returns a sentence for each service that the node has given up, and that may well run elsewhere by now. */
+    public List<String> failuresOn(String node) {
+        Set<String> sids = new TreeSet<>(services(entry -> entry.failedNodes.contains(node)));
+        snapshot.lrm(node).failures().forEach((sid, report) -> {
+            if (report.hasGivenUp()) {
+                sids.add(sid);
+            }
+        });
+        return sids.stream()
+                .map(sid ->
+                        sid + " has failed on node '" + node + "'; fix that, and run 'ha-manager cleanup " + sid + "'")
                 .toList();
     }
 

@@ -54,12 +54,13 @@ record ShutdownOperation(HaFiles files, HaHost host, OperatorConsole console) {
         return result;
     }
 
-    /** One that is paused or unreadable does not advance, and must not stand in the way when a UPS runs low. */
+    /** A UPS may be running low, so only a node that acts is in the way. The order keeps the others from acting. */
     private void requireNoRollingOperation() {
         try {
             RollingState.parse(host.files().read(RollingFile.NAME).orElse(""))
                     .ifPresent(state -> HaException.require(
-                            state.status() != RollingState.Status.RUNNING,
+                            state.status() != RollingState.Status.RUNNING
+                                    || !state.step().takesNodeDown(),
                             "cannot shut the cluster down, because " + state.summary()
                                     + "; run 'quorate rolling pause' first"));
         } catch (OperationException unreadable) {

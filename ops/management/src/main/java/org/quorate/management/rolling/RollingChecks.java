@@ -77,7 +77,7 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
 
     /** Requires that the node could go down now. Only the hooks may run beside workloads that HA does not move. */
     void requireDispensable(String node, RollingStep step) throws IOException {
-        requireIdleNodes(List.of(node), step != RollingStep.BEFORE && step != RollingStep.AFTER);
+        requireIdleNodes(List.of(node), step.takesNodeDown());
         ClusterInspector.Inspection _ = requireVerified();
         if (requireSettledHa()
                 .filter(ha ->
@@ -152,7 +152,7 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
             NodeActivity activity = NodeActivity.of(host, node);
             String subject = "node '" + node.name() + "' ";
             if (activity.busy()) {
-                obstacles.add(subject + "is shutting down, or is running pvecm or " + RollingJob.UNIT);
+                obstacles.add(subject + "has a shutdown pending, or is running pvecm or " + RollingJob.UNIT);
             }
             if (!chosen.contains(node.name())) {
                 continue;

@@ -23,6 +23,7 @@ public final class RollingJob {
     public static final String UNIT = "quorate-rolling.service";
     static final Path JOBS = Path.of("/var/lib/quorate/rolling/jobs");
 
+    private static final Path SCHEDULED_SHUTDOWN = Path.of("/run/systemd/shutdown/scheduled");
     private static final String OUTPUT_BYTES = "2000";
 
     /** The HA manager stops first, so that no watchdog depends on the time that the restart takes. */
@@ -59,9 +60,10 @@ public final class RollingJob {
                         + state.position().attempt());
     }
 
-    /** Returns whether a job of any operation runs on this machine, or the machine is shutting down. */
+    /** Returns whether a job of any operation runs on this machine, or its shutdown is scheduled or under way. */
     static boolean isAnyRunning(ManagedHost host) throws IOException {
         return isActive(host, UNIT)
+                || host.files().exists(SCHEDULED_SHUTDOWN)
                 || systemdState(host, "systemctl", "is-system-running").equals("stopping");
     }
 

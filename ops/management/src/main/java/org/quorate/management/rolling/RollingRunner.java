@@ -45,7 +45,7 @@ public final class RollingRunner {
     /** A service that the master has not begun to move back after three rounds is kept away by a rule. */
     private static final Duration FAILBACK = Duration.ofSeconds(30);
 
-    private static final String JOB_RUNS = RollingJob.UNIT + " is running";
+    private static final String JOB_RUNS = "waiting for " + RollingJob.UNIT + " or the shutdown";
 
     private final ManagedHost host;
     private final ClusterInspector inspector;
@@ -95,7 +95,8 @@ public final class RollingRunner {
                 > state.plan().timeoutSeconds()) {
             return state.with(
                     Status.PAUSED,
-                    ("the step has not finished within " + state.plan().timeoutSeconds() + " s\n"
+                    ("the step has not finished within " + state.plan().timeoutSeconds() + " s, by the clock of node '"
+                                    + host.name() + "'\n"
                                     + (isOwnTurn
                                             ? state.reason()
                                             : "node '" + state.node()
@@ -153,17 +154,14 @@ public final class RollingRunner {
         return state.advanced(host.time().millis());
     }
 
-    /** A QDevice that has just connected votes in a whole ring, but would not vote in a smaller one yet. */
     private RollingState check(RollingState state, RollingChecks checks) throws IOException {
         Map<String, String> _ = checks.requireTurnsPossible(List.of(state.node()));
-        return advancedAfter(checks.handoverDelay(), state, "waiting for the QDevice's handover delay");
+        return advanced(state);
     }
 
-    /** Advances when nothing has been in the way for the given time. */
-    private RollingState advancedAfter(Duration calm, RollingState state, String reason) {
-        return host.time().nanoTime() - unsettledAtNanos >= calm.toNanos()
-                ? advanced(state)
-                : state.with(Status.RUNNING, reason);
+    /** Returns whether nothing has been in the way of this step for the given time. */
+    private boolean isCalmFor(Duration time) {
+        return host.time().nanoTime() - unsettledAtNanos >= time.toNanos();
     }
 
     private RollingState drain(RollingState state, RollingChecks checks) throws IOException {
@@ -194,6 +192,9 @@ public final class RollingRunner {
             return advanced(state);
         }
         if (!ha.isMaintenanceRequested(node) || ha.hasQueuedCommands()) {
+            if (!ha.failuresOn(node).isEmpty()) {
+                return state.with(Status.PAUSED, RollingChecks.lines(ha.failuresOn(node)));
+            }
             if (!hasRecalledGroups
                     && ha.obstacles().isEmpty()
                     && !ha.groupsAwayFrom(node).isEmpty()) {
@@ -243,7 +244,9 @@ public final class RollingRunner {
             unsettledAtNanos = host.time().nanoTime();
             return state.with(Status.RUNNING, RollingChecks.lines(pending));
         }
-        return advancedAfter(calm, state, "watching that the services keep running");
+        return isCalmFor(calm)
+                ? advanced(state)
+                : state.with(Status.RUNNING, "watching that the services keep running");
     }
 
     private RollingState verify(RollingState state, RollingChecks checks) throws IOException {
@@ -268,6 +271,11 @@ public final class RollingRunner {
         }
         RollingJob job = new RollingJob(host, state);
         if (!job.hasStarted()) {
+            // A QDevice that has just connected votes in a whole ring, but would not vote in a smaller one yet.
+            if (state.step().takesNodeDown() && !isCalmFor(checks.handoverDelay())) {
+                checks.requireDispensable(state.node(), state.step());
+                return state.with(Status.RUNNING, "waiting for the QDevice's handover delay");
+            }
             launch(state, job, checks);
             return state;
         }

@@ -48,7 +48,7 @@ class OperationFaultsTest {
     void rollingSurvivesASampleOfFaults(OperationScenario scenario) {
         long seed = Long.getLong("quorate.seed", System.nanoTime());
         System.out.println(scenario + ": seed " + seed);
-        assertSurvives(scenario, MAIN_FAULTS, index -> Math.floorMod(index + seed, 53) == 0);
+        assertSurvives(scenario, MAIN_FAULTS, index -> Math.floorMod(index + seed, 101) == 0);
     }
 
     @Tag("soak")

@@ -110,6 +110,25 @@ class RollingOperationTest {
     }
 
     @Test
+    void aServiceThatFailsOnTheUpgradedNodePausesAlthoughItRunsElsewhere() {
+        succeeds(start(cluster, reboot("a")));
+        runTo(RollingStep.RETURN);
+        ManagerStatus status = ha();
+        status.services.values().forEach(entry -> {
+            entry.maintenanceNode = null;
+            entry.failedNodes = List.of("a");
+        });
+        write(PveStore.MANAGER_STATUS, ManagerStatusJson.format(status));
+        ends(Status.PAUSED, "vm:500 has failed on node 'a'");
+    }
+
+    @Test
+    void aScheduledRebootOfAnotherNodeIsRefused() {
+        cluster.node("c").put("/run/systemd/shutdown/scheduled", "MODE=reboot");
+        refused(start(cluster, reboot("b")), "'c' has a shutdown pending");
+    }
+
+    @Test
     void votesThatCannotBeSparedAreRefused() {
         cluster.node("c").switchOff();
         refused(start(cluster, reboot("b")), "'c' is not a member");
@@ -141,12 +160,13 @@ class RollingOperationTest {
     }
 
     @Test
-    void aTurnBeginsOnlyAfterTheHandoverDelayOfTheQdevice() {
+    void aNodeActsOnlyAfterTheHandoverDelayOfTheQdevice() {
         cluster = RollingScenarios.WITH_QDEVICE.copy();
         succeeds(start(cluster, reboot()));
+        runTo(RollingStep.REBOOT);
         long beganMs = state().position().sinceMs();
-        runTo(RollingStep.DRAIN);
-        assertThat(state().position().sinceMs() - beganMs).isGreaterThan(24_000);
+        runUntil(cluster, jobs("b")::isRunning);
+        assertThat(cluster.now().toEpochMilli() - beganMs).isGreaterThan(24_000);
     }
 
     @Test
@@ -270,12 +290,12 @@ class RollingOperationTest {
         succeeds(start(cluster, run("b")));
         runUntil(cluster, () -> jobs("b").begun.contains("command-0"));
         abort();
-        refused(start(cluster, reboot("c")), "'b' is shutting down, or is running");
+        refused(start(cluster, reboot("c")), "'b' has a shutdown pending, or is running");
         // This operator had the plan on the screen all the time.
         succeeds(cluster.node("a")
                 .run((host, console) -> new RollingOperation(host, console)
                         .start(new RollingOperation.Preview(reboot("c"), Map.of()))));
-        ends(Status.PAUSED, "'b' is shutting down, or is running");
+        ends(Status.PAUSED, "'b' has a shutdown pending, or is running");
     }
 
     @Test
@@ -309,6 +329,7 @@ class RollingOperationTest {
         refused(start(cluster, reboot()), "a node is joining");
         write("priv/joining", "");
         succeeds(start(cluster, reboot()));
+        runTo(RollingStep.REBOOT);
         refused(
                 cluster.node("a")
                         .run((host, console) ->

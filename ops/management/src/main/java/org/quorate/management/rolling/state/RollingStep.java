@@ -18,6 +18,10 @@ public enum RollingStep {
         this.description = description;
     }
 
+    public boolean takesNodeDown() {
+        return this == COMMAND || this == RESTART || this == REBOOT;
+    }
+
     public String description() {
         return description;
     }
