@@ -30,7 +30,7 @@ public record HaLocalFacts(
      * @param ageMs the time since it entered that state; 0 if that is unknown
      * @param errors what it and systemd have logged about its last failure, the likeliest cause first
      * @param errorAgeMs how long ago that failure was
-     * @param lastLines what it has logged since it last began to start or stop, the likeliest error first
+     * @param lastLines what it has logged in its present start or stop, or in a failed reload
      */
     public record Instance(
             String service,

@@ -119,10 +119,9 @@ public record HaServiceFailure(String node, long ageMs, int count, String cause,
 
     private HaServiceFailure withJournal(HaLocalFacts.Instance instance) {
         List<String> errors = instance.errors();
-        boolean isExit = cause.startsWith(FailureReport.EXITED);
+
         boolean isLogged = !errors.isEmpty() && instance.errorAgeMs() - NOTICED_WITHIN_MS < ageMs;
-        if ((isExit && isLogged)
-                || (!errors.isEmpty() && FAILED_JOB.matcher(cause).find())) {
+        if (isLogged && isVague()) {
             return new HaServiceFailure(
                     node,
                     Math.min(ageMs, instance.errorAgeMs()),

@@ -11,6 +11,7 @@ import org.quorate.diagnosis.fact.HaRuleFacts;
 import org.quorate.diagnosis.fact.HaServiceDetails;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.ha.ResourceOption;
 import org.quorate.ha.ServiceIds;
 
 /** Verifies that an HA service is in its requested state, and runs where the master says. It knows no causes. */
@@ -21,6 +22,7 @@ public final class HaServiceVerification {
     /** This includes the wait for the lock of a predecessor, and the clean shutdown of a guest. */
     private static final long STUCK_MS = 180_000;
 
+    private static final long USUAL_READY_MS = 1000 * Long.parseLong(ResourceOption.READY_TIMEOUT.usualDefault());
     private static final long MIGRATION_MS = 3_600_000;
     private static final int MAX_COMPLAINTS = 3;
 
@@ -127,7 +129,8 @@ public final class HaServiceVerification {
                         .isPresent())
                 .toList();
         if (!awaited.isEmpty()) {
-            return after(quietMs, service, "waits for " + TextFormatting.all(awaited));
+            // The verdict about the prerequisite says whether this takes too long.
+            return after(0, service, "waits for " + TextFormatting.all(awaited));
         }
         String check = Optional.ofNullable(service.details())
                 .map(HaServiceDetails::check)
@@ -144,19 +147,22 @@ public final class HaServiceVerification {
                         : "has not started on " + node);
     }
 
-    private static Optional<Deviation> after(long ageMs, HaClusterState.Service service, String predicate) {
+    private static Optional<Deviation> after(long elapsedMs, HaClusterState.Service service, String predicate) {
+        // A longer ready-timeout says that the service is slow, so it postpones the verdict by as much.
+        HaServiceDetails details = service.details();
+        long ageMs = elapsedMs - (details == null ? 0 : Math.max(0, 1000L * details.readySeconds() - USUAL_READY_MS));
         boolean isSlow = ageMs >= SLOW_MS && ServiceIds.isHostService(service.id());
         return Optional.of(new Deviation(
                 ageMs >= STUCK_MS ? Severity.FAILURE : isSlow ? Severity.WARNING : Severity.NOTE,
                 service.id() + ' ' + predicate));
     }
 
-    /** Returns what the master and the service's LRM have recently logged about it. */
+    /** Returns what the master and the service's LRM have recently logged about it, or keep logging. */
     public static List<String> complaints(HaOverview ha, HaClusterState.Service service) {
         return Stream.of(service.node(), ha.state().master())
                 .distinct()
                 .flatMap(node -> ha.local(node).complaints().stream()
-                        .filter(line -> line.mentions(service.id()))
+                        .filter(line -> line.mentions(service.id()) || (line.spanMs() > 0 && line.ageMs() < SLOW_MS))
                         .limit(MAX_COMPLAINTS)
                         .map(line ->
                                 node + " logged " + TextFormatting.duration(line.ageMs()) + " ago: " + line.text()))

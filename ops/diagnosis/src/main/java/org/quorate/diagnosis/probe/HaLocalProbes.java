@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +113,7 @@ final class HaLocalProbes {
         return state.get().stream()
                 .flatMap(each -> each.services().stream())
                 .filter(service -> ServiceIds.isHostService(service.id()))
+                .sorted(Comparator.comparing(service -> !service.node().equals(node)))
                 .limit(MAX_SERVICES)
                 .toList();
     }

@@ -28,13 +28,19 @@ final class HaStorageProbe {
                     .forEach(point ->
                             users.computeIfAbsent(point, _ -> new ArrayList<>()).add(family.service()));
         }
+        List<String> stuck = new ArrayList<>();
         List<Impediment> full = new ArrayList<>();
         for (Map.Entry<String, List<String>> mount :
                 users.entrySet().stream().limit(MAX_MOUNTS).toList()) {
-            if (isFull(mount.getKey(), deadline)) {
+            if (ProbeSubprocess.isStuckOn(mount.getKey())) {
+                stuck.add(mount.getKey());
+            } else if (isFull(mount.getKey(), deadline)) {
                 mount.getValue()
                         .forEach(service -> full.add(new Impediment(service, Impediment.DISK_FULL, mount.getKey())));
             }
+        }
+        if (full.isEmpty() && !stuck.isEmpty()) {
+            throw new IOException("no answer from " + String.join(", ", stuck));
         }
         return full;
     }
@@ -56,10 +62,10 @@ final class HaStorageProbe {
 
     /** A child process asks, because shared storage can hang. Most services cannot use the blocks reserved for root. */
     private static boolean isFull(String point, ProbeDeadline deadline) throws IOException {
-        if (ProbeSubprocess.isStuckOn(point)) {
-            throw new IOException(point + " does not answer");
-        }
-        String answer = ProbeSubprocess.output(deadline, "stat", "--file-system", "--format=%S %a %b %d %c", point);
+
+        // Only the children of a program that has timed out are remembered as stuck.
+        String answer =
+                ProbeSubprocess.output(deadline, "sh", "-c", "stat -f -c '%S %a %b %d %c' \"$0\"; exit $?", point);
         long[] figures = Stream.of(answer.strip().split(" "))
                 .mapToLong(word -> new BigInteger(word).longValue())
                 .toArray();

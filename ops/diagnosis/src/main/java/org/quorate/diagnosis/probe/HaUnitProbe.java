@@ -154,7 +154,18 @@ final class HaUnitProbe {
                 family.state().equals("waiting") ? 0 : ageMs,
                 family.state().equals("active") ? errors : withPortHolder(errors, family.mainPid()),
                 log.failureAgeMs(),
-                log.lastLines());
+                lastLines(family, log));
+    }
+
+    /** Every user can read the facts, so they must not follow what a service logs while it works. */
+    static List<String> lastLines(Family family, WorkloadLog log) {
+        if (family.state().endsWith("activating")) {
+            return log.linesOfLastJob(Long.MAX_VALUE);
+        }
+        return family.impediment()
+                .filter(each -> each.kind().equals(Impediment.RELOAD_FAILED))
+                .map(_ -> log.linesOfLastJob(UnitLog.FATAL_WITHIN_MS))
+                .orElse(List.of());
     }
 
     /** Adds the program that has the port of which the errors say that it is in use. */

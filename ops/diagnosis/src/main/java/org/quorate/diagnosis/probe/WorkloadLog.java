@@ -62,12 +62,15 @@ record WorkloadLog(List<UnitLog.Entry> entries) {
                 ofSystemd(run, EXITED)));
     }
 
-    /** Returns the recent lines since the last start, stop or reload began, the likeliest error first. */
-    List<String> lastLines() {
+    /** Returns the lines of this long after the last start, stop or reload began, the likeliest error first. */
+    List<String> linesOfLastJob(long lengthMs) {
         int begin = lastIndex(JOB, entries.size());
-        long sinceMs =
-                begin < 0 ? UnitLog.RECENT.toMillis() : entries.get(begin).ageMs();
-        List<UnitLog.Entry> own = ownBetween(sinceMs, 0).reversed();
+        if (begin < 0) {
+            return List.of();
+        }
+        long sinceMs = entries.get(begin).ageMs();
+        List<UnitLog.Entry> own =
+                ownBetween(sinceMs, Math.max(0, sinceMs - lengthMs)).reversed();
         return quote(List.of(
                 own.stream().filter(WorkloadLog::isDecisive),
                 own.stream().filter(UnitLog.Entry::isOwnError),

@@ -3,8 +3,10 @@ package org.quorate.diagnosis.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.quorate.host.systemd.UnitProperties;
 
 class WorkloadLogTest {
     /** The lines are a second apart, and those of systemd begin with an asterisk. */
@@ -63,5 +65,18 @@ class WorkloadLogTest {
                         "*Main process exited, status=217/USER",
                         "*Failed with result 'exit-code'"))
                 .startsWith("Failed at step USER");
+    }
+
+    @Test
+    void theLinesOfAWorkingServiceStayOutOfTheFacts() {
+        WorkloadLog log = new WorkloadLog(List.of(
+                new UnitLog.Entry(900, 6, true, false, "Starting db"),
+                new UnitLog.Entry(100, 6, false, true, "row 7")));
+        Function<String, List<String>> linesIn = state -> HaUnitProbe.lastLines(
+                new HaUnitProbe.Family(
+                        "systemd:db.service", new UnitProperties("LoadState=loaded\nActiveState=" + state), List.of()),
+                log);
+        assertThat(linesIn.apply("activating")).containsExactly("row 7");
+        assertThat(linesIn.apply("active")).isEmpty();
     }
 }

@@ -7,6 +7,7 @@ import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.HaLocalFacts.Impediment;
 import org.quorate.diagnosis.fact.HaLocalFacts.Instance;
 import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
@@ -75,10 +76,12 @@ public final class ImpededServiceCheck extends HealthCheck {
                 failure.apply(where + " is " + impediment.stall())
                         .because(object + " is active, so it counts as running")
                         .suggestFix(
-                                "Let it continue.",
+                                "Let it continue, unless the node has lost its lease.",
                                 new CommandRisk("nothing while " + node.name()
                                         + " has quorum and the service; otherwise it can run twice"),
-                                commands.resume(node.id(), impediment));
+                                node.facts().unknown().containsKey(NodeFacts.HA_HISTORY)
+                                        ? ""
+                                        : commands.resume(node.id(), impediment));
             case Impediment.DISK_FULL ->
                 failure.apply("the file system " + object + ", which " + where + " uses, is full")
                         .because("it has no inodes left, or less than 1 MiB for users other than root")

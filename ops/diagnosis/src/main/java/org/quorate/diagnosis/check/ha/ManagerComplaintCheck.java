@@ -75,10 +75,6 @@ public final class ManagerComplaintCheck extends HealthCheck {
         if (service.isPresent()) {
             exam.dependency(AffectedComponent.haService(service.get().id()), log);
             exam.dependency(AffectedComponent.haStart(node.id(), service.get().id()), log);
-        } else {
-            ha.state().services().stream()
-                    .filter(each -> each.node().equals(node.name()))
-                    .forEach(each -> exam.dependency(log, AffectedComponent.haService(each.id())));
         }
         exam.report(Severity.WARNING, node.id(), "HA on " + node + " keeps logging: " + line.text())
                 .because("it has done so since "

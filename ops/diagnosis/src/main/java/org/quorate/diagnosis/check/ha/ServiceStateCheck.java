@@ -21,6 +21,7 @@ public final class ServiceStateCheck extends HealthCheck {
                 OCF resource runs on the node that the master names. A change is a note for 30 seconds, then a warning,
                 and a failure after three minutes. A guest has three minutes without a warning, and an hour to migrate.
                 The finding has what the service and the managers have logged.
+                A ready-timeout above 60 seconds extends these times.
                 """);
     }
 

@@ -8,10 +8,12 @@ import static org.quorate.diagnosis.check.ha.FakeHaCluster.service;
 import static org.quorate.diagnosis.check.ha.FakeHaCluster.with;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.HaLocalFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.finding.Severity;
 
 class ImpededServiceCheckTest {
@@ -26,6 +28,11 @@ class ImpededServiceCheckTest {
         FakeClusterFacts cluster = impeded("frozen", "web.service");
         assertThat(cluster.first(new ImpededServiceCheck(), Severity.FAILURE).command())
                 .endsWith("'systemctl thaw web.service'");
+        assertThat(impeded("frozen", "web.service")
+                        .set(3, "/unknown", Map.of(NodeFacts.HA_HISTORY, NodeFacts.LATE))
+                        .first(new ImpededServiceCheck(), Severity.FAILURE)
+                        .command())
+                .isEmpty();
         cluster.set(3, "/ha/events", List.of(event(HaFacts.Event.LEASE_LOST, 100, "", "")));
         assertThat(cluster.report().findings())
                 .noneMatch(finding -> finding.command().contains("thaw"));

@@ -30,10 +30,10 @@ class ManagerComplaintCheckTest {
     }
 
     @Test
-    void itExplainsAServiceThatDoesNotStart() {
+    void itIsOnlyEvidenceForAServiceThatDoesNotStart() {
         assertThat(logging(false, 1000, 10_000)
-                        .first(new ManagerComplaintCheck(), Severity.FAILURE)
-                        .symptoms())
-                .hasSize(1);
+                        .first(new ServiceStateCheck(), Severity.FAILURE)
+                        .evidence())
+                .anyMatch(line -> line.endsWith("cannot write"));
     }
 }

@@ -72,4 +72,13 @@ class ServiceErrorCheckTest {
         assertThat(cluster.first(new ServiceErrorCheck(), Severity.FAILURE).headline())
                 .endsWith(": no bridge vmbr1");
     }
+
+    @Test
+    void anOldErrorIsNotQuotedForANewJob() {
+        assertThat(failed(with(service(WEB, false)), "Job for web.service canceled", "old")
+                        .set(3, "/ha/local/instances/0/error_age_ms", 900_000)
+                        .first(new ServiceErrorCheck(), Severity.FAILURE)
+                        .headline())
+                .endsWith("canceled");
+    }
 }

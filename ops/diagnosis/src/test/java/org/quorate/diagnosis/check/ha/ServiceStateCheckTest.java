@@ -67,4 +67,14 @@ class ServiceStateCheckTest {
                 .extracting(Finding.Symptom::code)
                 .contains("QR-HA-029");
     }
+
+    @Test
+    void aSlowServiceAndItsDependentGetItsReadyTimeout() {
+        assertThat(with(service(WEB, false), service("ip:10.0.0.9", false, WEB))
+                        .all(SERVICE + "details/ready_seconds", 600)
+                        .all(STATE + "configured_ms", FakeClusterFacts.NOW - 300_000)
+                        .report()
+                        .findings())
+                .isEmpty();
+    }
 }
