@@ -251,7 +251,11 @@ record DashboardFactsFixture(int size, boolean isBroken, String stem, boolean ha
     /** The service of the last node would move to the first, and all others to the last. */
     private PreflightFacts preflight() {
         List<PreflightFacts.Placement> placements = ids().map(id -> new PreflightFacts.Placement(
-                        "systemd:web" + id + ".service", stem + id, stem + (id == size ? 1 : size), List.of()))
+                        "systemd:web" + id + ".service",
+                        stem + id,
+                        stem + (id == size ? 1 : size),
+                        List.of(),
+                        List.of()))
                 .toList();
         return new PreflightFacts(
                 placements,

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.cli.selection.PatienceOption;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
@@ -25,9 +26,13 @@ import org.quorate.management.ValidatedParameters;
 
 /** {@code ha-manager preflight}. */
 record PreflightCommand(HaCommandLine.FactsSource source, OperatorConsole console) {
+    /** The last answers, and the nodes that were busy in all of them. */
+    private record Answers(ClusterFacts facts, List<String> unfinished) {}
+
     /** Prints the forecast, and returns the exit status. */
     int run(ValidatedParameters options) throws OperationException {
-        ClusterFacts facts = collect(options.number("timeout", (int) Patience.DEFAULT_LIMIT.toSeconds()));
+        Answers answers = collect(options.number("timeout", (int) Patience.DEFAULT_LIMIT.toSeconds()));
+        ClusterFacts facts = answers.facts();
         Optional<Preflight> result = Preflight.of(facts);
         if (options.has("node")) {
             String node = options.text("node");
@@ -39,6 +44,12 @@ record PreflightCommand(HaCommandLine.FactsSource source, OperatorConsole consol
             }
             result = result.map(all -> all.only(node));
         }
+        result = result.map(shown -> new Preflight(
+                shown.losses(),
+                Stream.concat(
+                                shown.obstacles().stream(),
+                                answers.unfinished().stream().map(Obstacle::unfinished))
+                        .toList()));
         if (options.isOn("json")) {
             console.print(PreflightJson.of(result).toString());
         } else {
@@ -56,7 +67,7 @@ record PreflightCommand(HaCommandLine.FactsSource source, OperatorConsole consol
     }
 
     /** The first inspection on a node with many services outlasts a query, and goes on in the background. */
-    private ClusterFacts collect(int timeoutSeconds) throws OperationException {
+    private Answers collect(int timeoutSeconds) throws OperationException {
         long began = System.nanoTime();
         ClusterFacts facts = source.collect(timeoutSeconds);
         List<String> announced = List.of();
@@ -64,7 +75,7 @@ record PreflightCommand(HaCommandLine.FactsSource source, OperatorConsole consol
         while (!busy.isEmpty()) {
             long left =
                     timeoutSeconds - Duration.ofNanos(System.nanoTime() - began).toSeconds();
-            if (left < PatienceOption.MIN_SECONDS) {
+            if (left <= PatienceOption.MIN_SECONDS) {
                 break;
             }
             if (!busy.equals(announced)) {
@@ -76,7 +87,7 @@ record PreflightCommand(HaCommandLine.FactsSource source, OperatorConsole consol
             // A node that has finished once may begin again, and must not prolong the wait.
             busy = busy(facts).stream().filter(busy::contains).toList();
         }
-        return facts;
+        return new Answers(facts, busy);
     }
 
     private static List<String> busy(ClusterFacts facts) {

@@ -73,4 +73,11 @@ class PreflightCommandTest {
         assertThat(cluster.refusal("preflight a b")).contains("too many arguments");
         assertThat(cluster.refusal("preflight --timeout 1")).contains("timeout");
     }
+
+    @Test
+    void anInspectionThatOutlastsTheTimeoutIsUnknown() throws IOException {
+        ClusterFacts busy = facts("", true);
+        cluster.facts = () -> busy;
+        assertThat(cluster.run("preflight a --timeout 5").status()).isEqualTo(1);
+    }
 }

@@ -10,13 +10,18 @@ import java.util.Map;
  * @param placements where the manager would recover each service, according to this node's copy of the HA files
  * @param services what this node has and lacks for each service that it runs or may have to run
  * @param listeners the ports that are in use here
+ * @param reclaimableKib what ZFS would give back of its cache, which the kernel does not count as available
  * @param superseded whether these are the previous results, up to three minutes old, because new ones are not ready
  */
 public record PreflightFacts(
-        List<Placement> placements, List<Service> services, List<Port> listeners, boolean superseded) {
-    /** Creates the result of a pass that has just ended. */
+        List<Placement> placements,
+        List<Service> services,
+        List<Port> listeners,
+        long reclaimableKib,
+        boolean superseded) {
+    /** Creates the result of a pass that has just ended, on a machine without ZFS. */
     public PreflightFacts(List<Placement> placements, List<Service> services, List<Port> listeners) {
-        this(placements, services, listeners, false);
+        this(placements, services, listeners, 0, false);
     }
 
     /**
@@ -42,8 +47,9 @@ public record PreflightFacts(
      *
      * @param to empty if the manager would not start it again
      * @param allowed the other nodes that no strict rule forbids
+     * @param barred the nodes that now run a service from which a rule keeps it apart
      */
-    public record Placement(String service, String from, String to, List<String> allowed) {}
+    public record Placement(String service, String from, String to, List<String> allowed, List<String> barred) {}
 
     /**
      * The result of inspecting one service on this node.

@@ -21,6 +21,7 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
+import org.quorate.diagnosis.preflight.Preflight;
 
 /** One run of the checks: the facts that they examine, and what they observe. No check sees what another reports. */
 public final class DoctorCheckContext {
@@ -34,6 +35,7 @@ public final class DoctorCheckContext {
     private final CauseGraph graph;
 
     private @Nullable HealthCheck running;
+    private @Nullable Preflight preflight;
 
     /** Observations that are folded one by one, and described together. */
     private record Group<T>(HealthCheck check, Map<Observation, T> items, Consumer<List<T>> describe) {}
@@ -119,6 +121,14 @@ public final class DoctorCheckContext {
     /** Returns the nodes that answered. */
     public List<RespondingNode> nodes() {
         return nodes;
+    }
+
+    /** Returns the forecast of failovers, which several checks share. */
+    Optional<Preflight> preflight() {
+        if (preflight == null) {
+            preflight = Preflight.of(cluster).orElse(null);
+        }
+        return Optional.ofNullable(preflight);
     }
 
     public boolean everyNodeMustAnswer() {

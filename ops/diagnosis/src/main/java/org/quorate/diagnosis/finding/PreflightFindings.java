@@ -20,8 +20,7 @@ public record PreflightFindings(DoctorCheckContext exam, HaOverview ha, Prefligh
     public static Optional<PreflightFindings> of(DoctorCheckContext exam) {
         return HaOverview.current(exam.cluster())
                 .filter(ha -> ha.state().nodes().size() > 1)
-                .flatMap(ha ->
-                        Preflight.of(exam.cluster()).map(preflight -> new PreflightFindings(exam, ha, preflight)));
+                .flatMap(ha -> exam.preflight().map(preflight -> new PreflightFindings(exam, ha, preflight)));
     }
 
     /** Groups the services that have the same obstacles of these kinds, as the guests of one storage do. */

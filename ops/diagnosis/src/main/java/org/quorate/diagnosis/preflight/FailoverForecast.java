@@ -74,6 +74,10 @@ final class FailoverForecast {
                 .mapToLong(service -> memoryKib(service, node))
                 .sum();
         Map<String, List<Obstacle>> obstacles = new TreeMap<>();
+        if (factsOf(node).filter(PreflightFacts::superseded).isPresent()) {
+            sids.forEach(sid -> obstacles.put(sid, List.of(Obstacle.unfinished(node))));
+            return obstacles;
+        }
         for (String sid : sids) {
             obstacles.put(
                     sid,
@@ -126,7 +130,9 @@ final class FailoverForecast {
                         : obstaclesOn(target, service, arrivingKib.getOrDefault(target, 0L)));
         List<Obstacle> elsewhere = new ArrayList<>();
         placement.allowed().stream()
-                .filter(node -> !node.equals(target) && absence(node).isEmpty())
+                .filter(node -> !node.equals(target)
+                        && !placement.barred().contains(node)
+                        && absence(node).isEmpty())
                 .forEach(node -> elsewhere.addAll(obstaclesOn(node, service, memoryKib(service, node))));
         // Only the present node knows the ports and the memory that the service needs.
         inspection(service.node(), service.id())
@@ -235,12 +241,13 @@ final class FailoverForecast {
         if (machine == null) {
             return Optional.of(Obstacle.on(node, Obstacle.Kind.UNKNOWN, "the available memory is not known"));
         }
-        return neededKib <= machine.availableKib()
+        long availableKib = machine.availableKib() + factsOf(node).orElseThrow().reclaimableKib();
+        return neededKib <= availableKib
                 ? Optional.empty()
                 : Optional.of(Obstacle.on(
                         node,
                         Obstacle.Kind.MEMORY,
-                        machine.availableKib() / 1024 + " MiB of memory are available, and the arriving services need "
+                        availableKib / 1024 + " MiB of memory are available, and the arriving services need "
                                 + Math.ceilDiv(neededKib, 1024) + " MiB"));
     }
 

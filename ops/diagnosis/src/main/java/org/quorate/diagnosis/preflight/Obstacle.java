@@ -34,6 +34,11 @@ public record Obstacle(Kind kind, String node, String text) {
         text = TextFormatting.printable(text);
     }
 
+    /** Returns the obstacle for a node whose inspection is still under way. */
+    public static Obstacle unfinished(String node) {
+        return new Obstacle(Kind.UNKNOWN, node, node + " has not finished inspecting the services");
+    }
+
     static Obstacle on(String node, Kind kind, String clause) {
         return new Obstacle(kind, node, "on " + node + ", " + clause);
     }

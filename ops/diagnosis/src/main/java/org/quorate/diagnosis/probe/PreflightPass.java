@@ -3,6 +3,7 @@ package org.quorate.diagnosis.probe;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -104,7 +106,22 @@ final class PreflightPass {
                                 each.from().equals(node) || each.allowed().contains(node))
                         .toList());
         return new PreflightFacts(
-                placements, inspected, state.systemdServices() == 0 ? List.of() : requirements.listeners());
+                placements,
+                inspected,
+                state.systemdServices() == 0 ? List.of() : requirements.listeners(),
+                reclaimableKib(ProcAndSysFiles.text(Path.of("/proc/spl/kstat/zfs/arcstats"))),
+                false);
+    }
+
+    /** Returns by how much the ARC of ZFS is above its least size. */
+    static long reclaimableKib(String arcstats) {
+        long bytes = Pattern.compile("(?m)^(size|c_min) +\\d+ +(\\d{1,18})$")
+                .matcher(arcstats)
+                .results()
+                .mapToLong(
+                        line -> Long.parseLong(line.group(2)) * (line.group(1).equals("size") ? 1 : -1))
+                .sum();
+        return Math.max(0, bytes / 1024);
     }
 
     /** Inspects the groups in parallel, and the services of each in their start order. */
@@ -166,7 +183,12 @@ final class PreflightPass {
                                     .map(rule -> rule.allows(node))
                                     .orElse(true))
                     .toList();
-            placements.add(new PreflightFacts.Placement(service.id(), service.node(), target, allowed));
+            List<String> barred = services.stream()
+                    .filter(other -> rules.negativePartners(service.id()).contains(other.id()))
+                    .map(HaClusterState.Service::node)
+                    .distinct()
+                    .toList();
+            placements.add(new PreflightFacts.Placement(service.id(), service.node(), target, allowed, barred));
         }
         return placements;
     }

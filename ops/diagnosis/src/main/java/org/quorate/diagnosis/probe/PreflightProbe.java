@@ -84,7 +84,8 @@ final class PreflightProbe {
                         && last.tookNanos() >= SLOW_PASS.toNanos()
                         && age(last) < LIFETIME.toNanos()) {
                     PreflightFacts old = last.facts();
-                    return new PreflightFacts(old.placements(), old.services(), old.listeners(), true);
+                    return new PreflightFacts(
+                            old.placements(), old.services(), old.listeners(), old.reclaimableKib(), true);
                 }
                 throw late;
             }

@@ -19,10 +19,17 @@ record CommandRequirements(Inspection inspection) {
     private static final Pattern STORAGE_TOOL = Pattern.compile(
             "\\b(mount|zpool|zfs|vgchange|lvchange|drbdadm|cryptsetup|iscsiadm|rbd|losetup|mdadm) (?!type=)");
     private static final Pattern NETWORK_TOOL = Pattern.compile("(?<![\\w-])(ip|ifup|nmcli|wg-quick|openvpn|tincd) ");
-    private static final String CREATING_COMMAND = "\\b(?:mkdir|install|touch|ln|cp) ([^;&|\n]*)";
+
+    /** Captures the operands that a command creates. Of a copy or a link, that is only the last. */
+    private static final String CREATING_COMMAND =
+            "\\b(?:mkdir|touch|install(?=[^;&|\n]* -d)|(?:install|ln|cp) [^;&|\n]*(?= +[^\\s;&|])) ([^;&|\n]*)";
 
     void inspect(UnitDefinition unit, String user) throws IOException {
         String environment = environment(unit.properties());
+        // Root may look at the files of a user who has no account here, but must not run that user's configuration.
+        boolean isRootStandIn = user.equals(InspectedMachine.ROOT)
+                && (unit.properties().get("DynamicUser").equals("yes")
+                        || !unit.properties().get("User").matches("|root|0"));
         for (UnitDefinition.StartCommand command : unit.startCommands()) {
             String line = Pattern.compile("\\$\\{?(\\w+)}?")
                     .matcher(command.line())
@@ -39,7 +46,9 @@ record CommandRequirements(Inspection inspection) {
                     libraries(program.get());
                 }
                 arguments(line, runsAs, unit.properties().get("WorkingDirectory"));
-                new ConfigurationTests(inspection, runsAs).run(program.get(), line);
+                if (command.ignoresUser() || !isRootStandIn) {
+                    new ConfigurationTests(inspection, runsAs).run(program.get(), line);
+                }
             }
         }
     }
@@ -95,12 +104,7 @@ record CommandRequirements(Inspection inspection) {
             return Optional.empty();
         }
         for (String directory : name.startsWith("/") ? List.of("") : SEARCH_PATH) {
-            if (inspection
-                    .machine
-                    .stat(InspectedMachine.ROOT, directory + name)
-                    .state()
-                    .access()
-                    .matches("r?w?x")) {
+            if (inspection.isExecutable(directory + name)) {
                 return Optional.of(directory + name);
             }
         }

@@ -10,7 +10,6 @@ import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.quorate.diagnosis.fact.PreflightFacts;
 
 /**
  * Has known programs test their own configuration. None of these calls writes a file or listens on a port, unlike the
@@ -107,7 +106,7 @@ record ConfigurationTests(Inspection inspection, String starter) {
     }
 
     /** apache2ctl would create the runtime directory, which the test only needs to exist. */
-    private void apache() throws IOException {
+    void apache() throws IOException {
         if (inspection.require("the file", "/etc/apache2/envvars")) {
             test(
                     "Apache",
@@ -123,7 +122,8 @@ record ConfigurationTests(Inspection inspection, String starter) {
     private void postgresql(String version, String directory) throws IOException {
         String user = inspection.requireUser("postgres");
         String top = "/usr/lib/postgresql/" + version;
-        if (!inspection.require("the program", top + "/bin/postgres")
+        if (user.equals(InspectedMachine.ROOT)
+                || !inspection.require("the program", top + "/bin/postgres")
                 || !inspection.require("the file", directory + "/postgresql.conf", user)) {
             return;
         }
@@ -181,8 +181,10 @@ record ConfigurationTests(Inspection inspection, String starter) {
         if (!inspection.require(role, path, user)) {
             return false;
         }
-        PreflightFacts.PathState state = inspection.machine.stat(user, path).state();
-        if (state.access().indexOf(access) < 0) {
+        if (inspection
+                .stat(user, path)
+                .filter(state -> state.access().indexOf(access) < 0)
+                .isPresent()) {
             inspection.problem(user + " may not " + (access == 'w' ? "write " : "read ") + role + ' ' + path);
         }
         return true;

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,12 +23,28 @@ import org.quorate.host.systemd.Systemctl;
 /** This machine during one pass over the services. It remembers each result, because services share many paths. */
 final class InspectedMachine {
     static final String ROOT = "root";
+    static final int MAX_PATHS = 3000;
 
+    private static final int AVOIDED = 3;
+
+    /** Unlike realpath, this follows links one at a time, and so can stop before it enters one of the mounts in $0. */
     private static final String STAT = """
-            realpath -m -- "$0" 2>/dev/null || echo "$0"
-            for test in d r w x; do [ -$test "$0" ] && printf $test; done
+            real= rest=$1/ links=0
+            while [ -n "$rest" ]; do
+                name=${rest%%/*} rest=${rest#*/}
+                case $name in '' | .) continue ;; ..) real=${real%/*}; continue ;; esac
+                case $0 in *":$real/$name:"*) exit 3 ;; esac
+                if [ -L "$real/$name" ] && [ $((links += 1)) -le 40 ]; then
+                    rest=$(readlink -- "$real/$name")/$rest
+                    case $rest in /*) real= ;; esac
+                else
+                    real=$real/$name
+                fi
+            done
+            printf '%s\\n' "${real:-/}"
+            for test in d r w x; do [ -$test "$1" ] && printf $test; done
             echo
-            exec stat -f -c '%S %b %f %a %c %d' -- "$0"
+            exec stat -f -c '%S %b %f %a %c %d' -- "$1"
             """;
 
     /** Matches warnings, HAProxy's continuation lines, Apache's remark about its name, and nginx's summary. */
@@ -61,6 +79,7 @@ final class InspectedMachine {
 
     private final ProgramRunner runner;
     private final List<Mount> mounts;
+    private final AtomicInteger reportedPaths = new AtomicInteger();
     private final Map<List<String>, Outcome> outcomes = new ConcurrentHashMap<>();
 
     InspectedMachine(ProgramRunner runner) throws IOException {
@@ -132,8 +151,25 @@ final class InspectedMachine {
         return Mount.containing(path, mounts);
     }
 
-    Resolved stat(String user, String path) throws IOException {
-        Outcome outcome = runAs(user, List.of("sh", "-c", STAT, path));
+    /** Examines a path, unless it leads into one of these mounts or into one that a look would trigger. */
+    Optional<Resolved> stat(String user, String path, Set<String> avoided) throws IOException {
+        Stream<String> onDemand = mounts.stream()
+                .filter(mount ->
+                        mount.type().equals("autofs") && mountOf(mount.point()).equals(Optional.of(mount)))
+                .map(Mount::point);
+        String points = Stream.concat(avoided.stream(), onDemand)
+                .map(point -> point.replaceFirst("/+$", ""))
+                .collect(Collectors.joining(":", ":", ":"));
+        Outcome outcome = runAs(user, List.of("sh", "-c", STAT, points, path));
+        return outcome.status() == AVOIDED ? Optional.empty() : Optional.of(resolved(user, path, outcome));
+    }
+
+    /** Returns whether the facts have room for one more path. Other nodes refuse an answer that is too large. */
+    boolean admitsPath() {
+        return reportedPaths.incrementAndGet() <= MAX_PATHS;
+    }
+
+    private Resolved resolved(String user, String path, Outcome outcome) throws IOException {
         List<String> lines = outcome.output().lines().toList();
         if (lines.size() != (outcome.status() == 0 ? 3 : 2)) {
             throw new IOException("cannot examine " + path + ": " + outcome.complaint());

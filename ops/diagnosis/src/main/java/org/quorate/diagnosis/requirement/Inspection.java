@@ -96,15 +96,18 @@ final class Inspection {
 
     /** Returns the state of a path, or nothing if the start provides it, or if looking at it would mount something. */
     Optional<PreflightFacts.PathState> stat(String user, String path) throws IOException {
-        if (!path.startsWith("/")
-                || provided.covers(path)
-                || machine.mountOf(path)
-                        .filter(mount -> mount.type().equals("autofs"))
-                        .isPresent()) {
+        if (!path.startsWith("/") || provided.covers(path)) {
             return Optional.empty();
         }
-        InspectedMachine.Resolved resolved = machine.stat(user, path);
-        return provided.covers(resolved.target()) ? Optional.empty() : Optional.of(resolved.state());
+        return machine.stat(user, path, provided.mounts)
+                .filter(resolved -> !provided.covers(resolved.target()))
+                .map(InspectedMachine.Resolved::state);
+    }
+
+    boolean isExecutable(String path) throws IOException {
+        return stat(InspectedMachine.ROOT, path)
+                .filter(state -> state.access().matches("r?w?x"))
+                .isPresent();
     }
 
     boolean require(String role, String path) throws IOException {
@@ -132,7 +135,13 @@ final class Inspection {
     /** Notes a path that is needed if the service's node has it. */
     void compare(String user, String path) throws IOException {
         if (paths.size() < MAX_PATHS && !VOLATILE.matcher(path).matches()) {
-            stat(user, path).ifPresent(paths::add);
+            stat(user, path).filter(state -> !paths.contains(state)).ifPresent(state -> {
+                if (machine.admitsPath()) {
+                    paths.add(state);
+                } else {
+                    untested("the services name more than " + InspectedMachine.MAX_PATHS + " paths");
+                }
+            });
         }
     }
 

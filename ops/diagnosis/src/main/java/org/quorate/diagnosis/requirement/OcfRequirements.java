@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.base.IpAddress;
+import org.quorate.diagnosis.fact.SecretRedactor;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 
@@ -30,6 +31,29 @@ record OcfRequirements(Inspection inspection, Resource resource, String ocfRoot)
     private static final String VALIDATE =
             "while IFS= read -r variable; do export \"$variable\"; done; exec \"$0\" validate-all";
 
+    /** What agents call unless a parameter names another program. */
+    private static final Map<String, List<String>> USUAL_PROGRAMS = Map.of(
+            "heartbeat:apache",
+            List.of("/usr/sbin/apache2"),
+            "heartbeat:docker",
+            List.of("/usr/bin/docker"),
+            "heartbeat:podman",
+            List.of("/usr/bin/podman"),
+            "heartbeat:redis",
+            List.of("/usr/bin/redis-server", "/usr/bin/redis-cli"),
+            "heartbeat:pgsql",
+            List.of("/usr/bin/pg_ctl", "/usr/bin/psql"),
+            "heartbeat:LVM-activate",
+            List.of("/sbin/lvm"),
+            "heartbeat:ZFS",
+            List.of("/sbin/zpool"),
+            "heartbeat:exportfs",
+            List.of("/usr/sbin/exportfs"),
+            "heartbeat:named",
+            List.of("/usr/sbin/named"),
+            "heartbeat:postfix",
+            List.of("/usr/sbin/postfix"));
+
     void inspect() throws IOException {
         String agent = resource.options().agent();
         String file = ocfRoot + "/resource.d/" + agent.replace(':', '/');
@@ -42,6 +66,9 @@ record OcfRequirements(Inspection inspection, Resource resource, String ocfRoot)
                 validate(agent, file);
             }
             knownNeeds(agent);
+            for (String program : USUAL_PROGRAMS.getOrDefault(agent, List.of())) {
+                inspection.compare(InspectedMachine.ROOT, program);
+            }
             inspection.compareMentioned(
                     InspectedMachine.ROOT,
                     resource.options().parameters().entrySet().stream()
@@ -84,17 +111,18 @@ record OcfRequirements(Inspection inspection, Resource resource, String ocfRoot)
                 inspection.require(
                         "the program", parameter("binfile", ""), inspection.requireUser(parameter("user", "")));
             case "heartbeat:mysql" -> {
-                if (inspection
-                        .machine
-                        .stat(InspectedMachine.ROOT, "/usr/sbin/mariadbd")
-                        .state()
-                        .error()
-                        .isEmpty()) {
+                if (inspection.isExecutable("/usr/sbin/mariadbd")) {
                     new ConfigurationTests(inspection, InspectedMachine.ROOT)
                             .mariadb(
                                     "/usr/sbin/mariadbd",
                                     List.of("--defaults-file=" + parameter("config", "/etc/mysql/my.cnf")),
                                     parameter("datadir", "/var/lib/mysql"));
+                }
+            }
+            case "heartbeat:apache" -> {
+                if (parameter("configfile", "/etc/apache2/apache2.conf").equals("/etc/apache2/apache2.conf")
+                        && inspection.isExecutable("/usr/sbin/apache2")) {
+                    new ConfigurationTests(inspection, InspectedMachine.ROOT).apache();
                 }
             }
             case "heartbeat:nginx" -> {
@@ -109,7 +137,8 @@ record OcfRequirements(Inspection inspection, Resource resource, String ocfRoot)
     }
 
     private void validate(String agent, String file) throws IOException {
-        String script = inspection.machine.read(file);
+        String script =
+                inspection.machine.run("grep", "--text", "validate-all", file).output();
         if (!HARMLESS_VALIDATION.matcher(agent).matches() && !script.contains(CONSENT)) {
             if (!agent.matches("(heartbeat|pacemaker):.*") && script.contains("validate-all")) {
                 inspection.untested(
@@ -133,8 +162,15 @@ record OcfRequirements(Inspection inspection, Resource resource, String ocfRoot)
                 inspection.machine.runWithInput(String.join("\n", variables) + '\n', "sh", "-c", VALIDATE, file);
         if (outcome.status() != 0) {
             List<String> reasons = Inspection.matches("ocf-exit-reason:(.+)", outcome.errors());
-            inspection.testFailed(
-                    "the validation of " + agent, reasons.isEmpty() ? outcome.complaint() : reasons.getLast());
+            String error = reasons.isEmpty() ? outcome.complaint() : reasons.getLast();
+            for (Map.Entry<String, String> each :
+                    resource.options().parameters().entrySet()) {
+                if (each.getKey().matches("(?i).*(pass|pwd|secret|token|key|credential).*")
+                        && each.getValue().matches("[^/].*")) {
+                    error = error.replace(each.getValue(), SecretRedactor.HIDDEN);
+                }
+            }
+            inspection.testFailed("the validation of " + agent, error);
         }
     }
 }

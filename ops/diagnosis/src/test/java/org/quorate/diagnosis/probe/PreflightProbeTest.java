@@ -75,4 +75,10 @@ class PreflightProbeTest {
         assertThatThrownBy(this::readWhileHanging).isInstanceOf(ProbeDeadline.DeadlineExceededException.class);
         release.countDown();
     }
+
+    @Test
+    void theArcCountsDownToItsLeastSize() {
+        assertThat(PreflightPass.reclaimableKib("c_min   4    1024\nsize    4    4096\nl2_size 4    9999"))
+                .isEqualTo(3);
+    }
 }

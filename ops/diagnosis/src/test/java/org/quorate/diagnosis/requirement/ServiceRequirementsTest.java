@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,12 @@ class ServiceRequirementsTest {
             "gpu\n\tmap id=1:2,node=a\n\nnic\n\tmap node=b,path=1\n"));
 
     private Subprocess.ProcessResult run(List<String> words, byte[] input) throws IOException {
+        if (words.getLast().equals("/usr/sbin/haproxy")) {
+            return new Subprocess.ProcessResult(0, "/usr/sbin/haproxy\nrx\n1 0 0 0 0 0".getBytes(UTF_8), "");
+        }
+        if (words.contains("/usr/sbin/haproxy")) {
+            return new Subprocess.ProcessResult(1, new byte[0], "unknown keyword");
+        }
         if (words.getLast().equals("/hangs")) {
             throw new IOException("it hangs");
         }
@@ -169,14 +176,14 @@ class ServiceRequirementsTest {
         script(
                 "resource.d/own/app",
                 "#!/bin/sh\n" + comment
-                        + "\n: >$0.ran; [ $1 = validate-all ] && echo ocf-exit-reason:bad password=$OCF_RESKEY_word >&2; exit 6\n");
+                        + "\n: >$0.ran; [ $1 = validate-all ] && echo ocf-exit-reason:bad bob/$OCF_RESKEY_pass >&2; exit 6\n");
         Inspection inspection = new Inspection(new InspectedMachine(this::run), false);
         new OcfRequirements(
                         inspection,
                         Resource.of(
                                 Section.of("ocf", "app")
                                         .with("agent", "own:app")
-                                        .with("params", "word=hush"),
+                                        .with("params", "pass=hush"),
                                 null),
                         directory.toString())
                 .inspect();
@@ -187,7 +194,7 @@ class ServiceRequirementsTest {
     void anUnknownAgentIsValidatedOnlyWithItsConsent() throws IOException {
         assertThat(agent("").untested()).singleElement().asString().contains(OcfRequirements.CONSENT);
         assertThat(directory.resolve("resource.d/own/app.ran")).doesNotExist();
-        assertProblem(agent(OcfRequirements.CONSENT), "the validation of own:app fails: bad password=(hidden)");
+        assertProblem(agent(OcfRequirements.CONSENT), "the validation of own:app fails: bad bob/(hidden)");
     }
 
     @Test
@@ -220,5 +227,45 @@ class ServiceRequirementsTest {
         PreflightFacts.Service result = pass().inspect(Resource.of(Section.of("vm", "100"), "a"), "a");
         assertProblem(result, expected);
         assertThat(result.memoryKib()).isEqualTo(2 << 20);
+    }
+
+    @Test
+    void rootDoesNotRunTheConfigurationOfAnotherUser() throws IOException {
+        String start = command("ExecStart", "/usr/sbin/haproxy -f /no/haproxy.cfg");
+        assertProblem(unit(start), "HAProxy fails: unknown keyword");
+        assertProblem(unit("DynamicUser=yes\n" + start), "none");
+        assertProblem(unit("User=54321\n" + start), "none");
+    }
+
+    @Test
+    void onlyTheTargetOfACopyIsCreated() throws IOException {
+        assertThat(unit(command(
+                                "ExecStartPre",
+                                "/bin/cp /etc/no-source /etc/no-target ; install -d /etc/no-a /etc/no-b"))
+                        .paths())
+                .map(PreflightFacts.PathState::path)
+                .containsExactly("/bin/cp", "/etc/no-source");
+    }
+
+    @Test
+    void linksAreFollowedButNotThroughAMountThatIsAvoided() throws IOException {
+        Path mount = Files.createDirectory(directory.toRealPath().resolve("mount"));
+        Files.createSymbolicLink(mount.resolve("out"), Path.of("/etc/../etc"));
+        String path = Files.createSymbolicLink(directory.resolve("in"), Path.of("./mount/out")) + "/passwd";
+        InspectedMachine machine = new InspectedMachine(this::run);
+        assertThat(machine.stat("root", path, Set.of()))
+                .map(InspectedMachine.Resolved::target)
+                .contains("/etc/passwd");
+        assertThat(machine.stat("root", path, Set.of(mount.toString()))).isEmpty();
+    }
+
+    @Test
+    void pathsBeyondTheLimitOfANodeAreUntested() throws IOException {
+        InspectedMachine machine = new InspectedMachine(this::run);
+        assertThat(IntStream.range(0, InspectedMachine.MAX_PATHS).allMatch(_ -> machine.admitsPath()))
+                .isTrue();
+        Inspection inspection = new Inspection(machine, false);
+        inspection.compare("root", "/etc");
+        assertThat(inspection.result("ocf:app").untested()).hasSize(1);
     }
 }

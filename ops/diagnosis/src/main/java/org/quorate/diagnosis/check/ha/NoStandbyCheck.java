@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.check.ha;
 
+import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.finding.AffectedComponent;
@@ -37,10 +38,14 @@ public final class NoStandbyCheck extends HealthCheck {
             for (HaClusterState.Service service : services) {
                 AffectedComponent failover = AffectedComponent.haFailover(service.id());
                 finding.about(failover);
-                ha.state()
-                        .nodes()
-                        .forEach(node -> findings.exam()
-                                .dependency(AffectedComponent.Part.HA_LRM.of(ha.id(node.name())), failover));
+                ha.cluster().nodes().stream()
+                        .flatMap(node -> Stream.ofNullable(node.facts().preflight()))
+                        .flatMap(facts -> facts.placements().stream())
+                        .filter(placement -> placement.service().equals(service.id()))
+                        .limit(1)
+                        .flatMap(placement -> placement.allowed().stream())
+                        .forEach(node ->
+                                findings.exam().dependency(AffectedComponent.Part.HA_LRM.of(ha.id(node)), failover));
             }
             findings.advise(finding, "Relax the rules, or bring back a node that they allow.");
         });

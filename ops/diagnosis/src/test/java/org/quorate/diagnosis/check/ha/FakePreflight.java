@@ -29,7 +29,7 @@ final class FakePreflight {
                         new PreflightFacts(
                                 sids.stream()
                                         .map(sid -> new PreflightFacts.Placement(
-                                                sid, "pvhp3", "pvhp1", List.of("pvhp1", "pvhp2")))
+                                                sid, "pvhp3", "pvhp1", List.of("pvhp1", "pvhp2"), List.of()))
                                         .toList(),
                                 sids.stream()
                                         .map(PreflightFacts.Service::withoutNeeds)

@@ -7,6 +7,7 @@ import static org.quorate.diagnosis.check.ha.FakePreflight.ready;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.preflight.Obstacle;
 
@@ -21,5 +22,17 @@ class NoStandbyCheckTest {
                 .all(FakeHaCluster.STATE + "nodes/1/maintenance", true);
         assertThat(forecast(cluster).byService(Obstacle.Kind.PLACEMENT).toString())
                 .contains("pvhp2 is in maintenance");
+    }
+
+    @Test
+    void onlyTheLrmOfAnAllowedNodeIsACause() {
+        FakeClusterFacts cluster =
+                ready().all("/preflight/placements/0/to", "").all(FakeHaCluster.STATE + "nodes/1/lrm_ms", 1000);
+        assertThat(cluster.report().findings()).isNotEmpty().map(Finding::code).doesNotContain("QR-HA-041");
+        assertThat(cluster.all("/preflight/placements/0/allowed", List.of())
+                        .report()
+                        .findings())
+                .map(Finding::code)
+                .contains("QR-HA-041");
     }
 }

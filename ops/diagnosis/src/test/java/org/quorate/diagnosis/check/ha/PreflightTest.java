@@ -75,4 +75,11 @@ class PreflightTest {
                 .map(Obstacle::text)
                 .containsExactly("on pvhp1, quorate-ha is failed", "on pvhp1, there is no watchdog: busy");
     }
+
+    @Test
+    void aMoveDoesNotRelyOnAnOldResult() {
+        assertThat(Preflight.ofMove(
+                        ready().set(1, "/preflight/superseded", true).facts(), List.of("systemd:web.service"), "pvhp1"))
+                .containsValue(List.of(Obstacle.unfinished("pvhp1")));
+    }
 }

@@ -70,5 +70,12 @@ class UnfitStandbyCheckTest {
         FakeHaCluster.assertSilent(cluster);
         assertThat(evidence(cluster.set(3, "/preflight/services/1/memory_kib", 2 << 20)))
                 .containsExactly("on pvhp1, 3072 MiB of memory are available, and the arriving services need 4096 MiB");
+        FakeHaCluster.assertSilent(cluster.set(1, "/preflight/reclaimable_kib", 1 << 20));
+    }
+
+    @Test
+    void theNodeOfANegativePartnerIsNoStandby() {
+        FakeHaCluster.assertSilent(ready().set(2, INSPECTION + "problems", List.of("the port is taken"))
+                .all("/preflight/placements/0/barred", List.of("pvhp2")));
     }
 }
