@@ -21,6 +21,9 @@ final class PreflightProbe {
     private static final Duration LEAST_PAUSE = Duration.ofSeconds(5);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
+    /** For this long, a result without a problem serves the collections that nobody has asked for. */
+    private static final Duration ROUTINE_PAUSE = Duration.ofMinutes(10);
+
     /** A pause is this many times as long as the pass before it would have taken without an overload. */
     private static final int PAUSE_FACTOR = 3;
 
@@ -42,8 +45,9 @@ final class PreflightProbe {
         this.clock = clock;
     }
 
-    PreflightFacts read(NodePaths nodePaths, HaFilesProbe.Reading reading, ProbeDeadline deadline) throws IOException {
-        return read(inputsOf(reading), () -> new PreflightPass(nodePaths, reading).run(), deadline);
+    PreflightFacts read(NodePaths nodePaths, HaFilesProbe.Reading reading, boolean isRoutine, ProbeDeadline deadline)
+            throws IOException {
+        return read(inputsOf(reading), () -> new PreflightPass(nodePaths, reading).run(), isRoutine, deadline);
     }
 
     /** Returns what a result depends on, without the time stamps that change in every round. */
@@ -64,9 +68,10 @@ final class PreflightProbe {
     }
 
     /** Returns a recent result for these inputs, and begins a pass if there is none. At most one runs at a time. */
-    synchronized PreflightFacts read(Object inputs, Callable<PreflightFacts> pass, ProbeDeadline deadline)
+    synchronized PreflightFacts read(
+            Object inputs, Callable<PreflightFacts> pass, boolean isRoutine, ProbeDeadline deadline)
             throws IOException {
-        while (last == null || !last.inputs().equals(inputs) || age(last) >= pauseAfter(last)) {
+        while (last == null || !last.inputs().equals(inputs) || age(last) >= pauseAfter(last, isRoutine)) {
             Future<Result> pending = running != null
                     ? running
                     : ProbeDeadline.begin("preflight", () -> {
@@ -97,7 +102,13 @@ final class PreflightProbe {
         return clock.realNanos() - result.endedNanos();
     }
 
-    private static long pauseAfter(Result result) {
+    private static long pauseAfter(Result result, boolean isRoutine) {
+        if (isRoutine
+                && result.facts().services().stream()
+                        .allMatch(each ->
+                                each.problems().isEmpty() && each.untested().isEmpty())) {
+            return ROUTINE_PAUSE.toNanos();
+        }
         return Math.clamp(PAUSE_FACTOR * result.tookNanos(), LEAST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos());
     }
 }

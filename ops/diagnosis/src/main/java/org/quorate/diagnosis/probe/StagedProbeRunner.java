@@ -341,7 +341,7 @@ final class StagedProbeRunner {
             throws IOException {
         HaFilesProbe.Reading files = haFiles.peek(Optional.empty(), whole).orElse(null);
         return files != null && files.tree().state() == PmxcfsFacts.State.WRITABLE
-                ? Optional.of(preflightProbe.read(nodePaths, files, whole.less(100)))
+                ? Optional.of(preflightProbe.read(nodePaths, files, isRoutine, whole.less(100)))
                 : Optional.empty();
     }
 

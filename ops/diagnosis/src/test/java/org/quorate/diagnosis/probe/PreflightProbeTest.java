@@ -19,6 +19,7 @@ class PreflightProbeTest {
     private final AtomicInteger passes = new AtomicInteger();
     private final PreflightProbe probe = new PreflightProbe(new ProbeClock(nanos::get, () -> 1));
     private final CountDownLatch release = new CountDownLatch(1);
+    private boolean isRoutine;
 
     private void elapse(int seconds) {
         nanos.addAndGet(Duration.ofSeconds(seconds).toNanos());
@@ -32,6 +33,7 @@ class PreflightProbeTest {
                     elapse(seconds);
                     return FACTS;
                 },
+                isRoutine,
                 ProbeDeadline.of(Duration.ofMinutes(1)));
         return passes.get();
     }
@@ -44,6 +46,7 @@ class PreflightProbeTest {
                     release.await();
                     return FACTS;
                 },
+                isRoutine,
                 ProbeDeadline.fixed(Duration.ofMillis(10)));
     }
 
@@ -54,6 +57,16 @@ class PreflightProbeTest {
         assertThat(passesAfterReading("b", 0)).isEqualTo(2);
         elapse(5);
         assertThat(passesAfterReading("b", 0)).isEqualTo(3);
+    }
+
+    @Test
+    void aRoutineCollectionReusesACleanResultForTenMinutes() throws IOException {
+        isRoutine = true;
+        passesAfterReading("a", 0);
+        elapse(599);
+        assertThat(passesAfterReading("a", 0)).isEqualTo(1);
+        elapse(1);
+        assertThat(passesAfterReading("a", 0)).isEqualTo(2);
     }
 
     @Test
