@@ -9,12 +9,9 @@ import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ShutdownOrder;
-import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.peer.ApiJson;
-import org.quorate.management.rolling.state.RollingFile;
-import org.quorate.management.rolling.state.RollingState;
 
 /** Orders all present nodes to stop their services and to power off. It does not wait for them. */
 record ShutdownOperation(HaFiles files, HaHost host, OperatorConsole console) {
@@ -30,7 +27,6 @@ record ShutdownOperation(HaFiles files, HaHost host, OperatorConsole console) {
             throw new HaException(
                     "the cluster has no HA resource, so nothing would fail over; run 'poweroff' on each node");
         }
-        requireNoRollingOperation();
         int timeout = parameters.number("timeout", DEFAULT_TIMEOUT_SECONDS);
         ObjectNode result = ApiJson.object().put("timeout", timeout);
         result.putArray("nodes");
@@ -52,20 +48,6 @@ record ShutdownOperation(HaFiles files, HaHost host, OperatorConsole console) {
             console.warn("writing cluster log failed: " + e.getMessage());
         }
         return result;
-    }
-
-    /** A UPS may be running low, so only a node that acts is in the way. The order keeps the others from acting. */
-    private void requireNoRollingOperation() {
-        try {
-            RollingState.parse(host.files().read(RollingFile.NAME).orElse(""))
-                    .ifPresent(state -> HaException.require(
-                            state.status() != RollingState.Status.RUNNING
-                                    || !state.step().takesNodeDown(),
-                            "cannot shut the cluster down, because " + state.summary()
-                                    + "; run 'quorate rolling pause' first"));
-        } catch (OperationException unreadable) {
-            console.warn(unreadable.text());
-        }
     }
 
     /** A node without a manager would stay up, lose quorum, and have its services killed. */

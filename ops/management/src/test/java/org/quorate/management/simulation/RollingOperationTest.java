@@ -14,17 +14,17 @@ import static org.quorate.management.simulation.RollingScenarios.start;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
+import org.quorate.ha.status.ShutdownOrder;
 import org.quorate.ha.store.PveStore;
+import org.quorate.host.BootId;
 import org.quorate.management.change.ClusterLeave;
-import org.quorate.management.ha.HaHost;
-import org.quorate.management.ha.HaOperations;
-import org.quorate.management.ha.HaRequest;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.rolling.NodeActivity;
 import org.quorate.management.rolling.RollingOperation;
@@ -323,6 +323,18 @@ class RollingOperationTest {
     }
 
     @Test
+    void aShutdownOfTheClusterKeepsTheNodeFromActing() {
+        succeeds(start(cluster, reboot()));
+        runTo(RollingStep.REBOOT);
+        String boot = cluster.node("b").files.content(BootId.FILE).strip();
+        write(
+                "ha/shutdown",
+                new ShutdownOrder(cluster.now().getEpochSecond(), 120, new TreeMap<>(Map.of("b", boot))).format());
+        ends(Status.PAUSED, "the shutdown of the whole cluster");
+        assertThat(jobs("b").begun).isEmpty();
+    }
+
+    @Test
     void clusterChangesAndARollingOperationRefuseEachOther() {
         cluster = withMachine(cluster, "d", "d", 4);
         write("priv/joining", "d 1 root@pam x\n");
@@ -330,11 +342,6 @@ class RollingOperationTest {
         write("priv/joining", "");
         succeeds(start(cluster, reboot()));
         runTo(RollingStep.REBOOT);
-        refused(
-                cluster.node("a")
-                        .run((host, console) ->
-                                new HaOperations(HaHost.of(host), console).run(HaRequest.SHUTDOWN, Map.of())),
-                "quorate rolling pause");
         succeeds(cluster.node("b").run((host, console) -> new RollingOperation(host, console).pause()));
         refused(start(cluster, reboot()), "a rolling reboot is paused");
         for (OperationScenario.Operation change : List.of(
