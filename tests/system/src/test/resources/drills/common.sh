@@ -6,9 +6,11 @@
 #   finding    the code that the doctor must name first
 #   recorded   the rings, quorate and corosync, on which its facts are recorded for RecordedDrillsTest
 #   live       the ring on which every ./check runs it; ./check --soak runs all drills
-#   cluster    "three" (the default); "qdevice" for nodes 1 and 2 with qnetd on machine 3; "two-node" for nodes 1 and 2 with two_node: 1
+#   cluster    "three" (the default); "qdevice" for nodes 1 and 2 with qnetd on machine 3; "two-node" for nodes 1 and 2 with two_node: 1;
+#              "ha" for three nodes with the services of HaDrillsTest
 #   asked      the number of the machine on which the doctor must be asked, or "there" for the drill's own
 #   unplug     a link on which the machine's cable is pulled after harm(), and plugged in again after the doctor's command
+#   says       a Java regular expression that must be found in the first headline
 #   also       further codes that the doctor must report
 #   never      a Java regular expression that must be found in no advice and no command
 #   spends     "cluster" if the cluster cannot be tidied; the next drill then gets new machines, as it does after a failure
@@ -35,4 +37,10 @@ publish() {
     version=$(sed -n 's/ *config_version: //p' /etc/pve/corosync.conf)
     sed -e "$1" -e "s/config_version: .*/config_version: $((version + 1))/" /etc/pve/corosync.conf >/etc/pve/corosync.conf.new
     mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf
+}
+
+# Clears the failures of an HA service, and waits until all services are back on node 2.
+clean_up() {
+    ha-manager cleanup "$1"
+    while ha-manager status | grep '^service' | grep -qv '(pvhp2, started)'; do sleep 1; done
 }

@@ -96,8 +96,12 @@ abstract class DoctorDrillTestBase extends BootedMachinesTestBase {
                     + "publish 's/provider: corosync_votequorum/&\\n  two_node: 1/'");
             nodes().forEach(node -> node.await("corosync-quorumtool -s | grep 2Node"));
         }
+        addServices();
         awaitHealth(one);
     }
+
+    /** Gives a new cluster the HA services that its drills need. */
+    void addServices() {}
 
     private List<BootedMachine> nodes() {
         return room.all().subList(0, Objects.requireNonNull(kind).nodes);
@@ -158,7 +162,10 @@ abstract class DoctorDrillTestBase extends BootedMachinesTestBase {
 
     DoctorRunResult awaitHealth(BootedMachine machine) {
         // The warning about two_node is true of every such cluster.
-        List<String> inherent = kind == ClusterKind.TWO_NODE ? List.of("QR-QUORUM-006") : List.of();
+        // That about lease-in-vms is true if the host is a VM.
+        List<String> inherent = kind == ClusterKind.TWO_NODE
+                ? List.of("QR-QUORUM-006")
+                : kind == ClusterKind.HA ? List.of("QR-HA-013") : List.of();
         return awaitDoctor(machine, "the cluster healthy", visit -> visit.isHealthyExceptFor(inherent));
     }
 
@@ -244,6 +251,8 @@ abstract class DoctorDrillTestBase extends BootedMachinesTestBase {
                 drill.finding() + " first" + (drill.needsCommand() ? ", with a command," : "")
                         + (drill.furtherFindings().isEmpty() ? "" : " and " + drill.furtherFindings()),
                 visit -> visit.namesFirst(drill.finding())
+                        && drill.acceptsHeadline(
+                                visit.findings().getFirst().path("headline").asText())
                         && visit.codes().containsAll(drill.furtherFindings())
                         && (drill.needsManualAction() || visit.hasSeenAll())
                         // One end of a link notices a fault before the other, and only the other may know the command.

@@ -31,7 +31,9 @@ record FaultInjectionDrill(String name, String script) {
         THREE(3),
         /** The third machine runs qnetd. */
         QDEVICE(2),
-        TWO_NODE(2);
+        TWO_NODE(2),
+        /** The three nodes have HA services. */
+        HA(3);
 
         final int nodes;
 
@@ -109,6 +111,11 @@ record FaultInjectionDrill(String name, String script) {
     /** Returns what no advice and no command may contain. */
     List<Pattern> forbiddenAdvice() {
         return headerLines("never").map(Pattern::compile).toList();
+    }
+
+    boolean acceptsHeadline(String headline) {
+        return headerLines("says")
+                .allMatch(words -> Pattern.compile(words).matcher(headline).find());
     }
 
     boolean spendsCluster() {
