@@ -121,6 +121,20 @@ public record HaOverview(ClusterFacts cluster, RespondingNode source, HaClusterS
         return cluster.node(id(name)).map(node -> node.facts().haLocal()).orElse(HaLocalFacts.NONE);
     }
 
+    /** Returns whether all members have sent their events. Any of them may have recorded the end of a failure. */
+    public boolean hasAllEvents() {
+        return state.nodes().stream()
+                .filter(node -> !isAbsent(node.name()))
+                .allMatch(node -> cluster.node(id(node.name()))
+                        .filter(each -> !each.facts().unknown().containsKey(NodeFacts.HA_HISTORY))
+                        .isPresent());
+    }
+
+    /** Returns whether a node is known to be outside the main partition. */
+    public boolean isAbsent(String name) {
+        return cluster.mainRing().filter(RingFacts::quorate).isPresent() && !isMember(name);
+    }
+
     /** Returns the age of the newest event of any node of which this is true, or {@link Long#MAX_VALUE}. */
     public long ageOfLast(Predicate<HaFacts.Event> isWanted) {
         return cluster.nodes().stream()

@@ -99,6 +99,12 @@ public final class FindingBuilder {
         return this;
     }
 
+    /** Says that the finding breaks nothing by itself, so that it comes after what has failed. */
+    public FindingBuilder rankAsRisk() {
+        rank = DoctorCheckStage.RISK;
+        return this;
+    }
+
     /** Says that a past problem is so recent that it comes before the standing risks. */
     public void justHappened() {
         rank = DoctorCheckStage.CONSEQUENCE;

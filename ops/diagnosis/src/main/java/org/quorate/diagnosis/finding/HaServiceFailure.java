@@ -106,7 +106,8 @@ public record HaServiceFailure(String node, long ageMs, int count, String cause,
         Predicate<String> isSince = kind -> ageMs
                 < ha.ageOfLast(
                         event -> event.kind().equals(kind) && event.service().equals(service.id()));
-        return isSince.test(HaFacts.Event.SERVICE_CLEANED_UP)
+        return (service.state().equals("error") || ha.hasAllEvents())
+                && isSince.test(HaFacts.Event.SERVICE_CLEANED_UP)
                 && (ageMs < REMEMBERED_MS
                         || (service.state().equals("error") && isSince.test(HaFacts.Event.SERVICE_STARTED)));
     }

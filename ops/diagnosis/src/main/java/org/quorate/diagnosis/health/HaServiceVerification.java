@@ -52,7 +52,7 @@ public final class HaServiceVerification {
                     "is not placed until " + TextFormatting.all(details.awaitedNodes())
                             + " can say whether it runs there");
         }
-        if (service.state().equals("fence") || (!service.node().isEmpty() && !ha.isMember(service.node()))) {
+        if (service.state().equals("fence") || (!service.node().isEmpty() && ha.isAbsent(service.node()))) {
             return isWanted
                     ? Optional.of(
                             new Deviation(Severity.FAILURE, service.id() + " has not been recovered from " + node))
@@ -179,7 +179,7 @@ public final class HaServiceVerification {
             }
             if (node.maintenance()) {
                 limits.add(ha.title(node.name()) + " is in maintenance");
-            } else if (!ha.isMember(node.name())) {
+            } else if (ha.isAbsent(node.name())) {
                 limits.add(ha.title(node.name()) + " is not a member");
             } else if (!ha.hasLiveLrm(node)) {
                 limits.add("the HA manager on " + ha.title(node.name()) + " does not report");

@@ -20,7 +20,9 @@ public final class EarlierStartFailureCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        PreflightFindings.of(exam).ifPresent(EarlierStartFailureCheck::report);
+        PreflightFindings.of(exam)
+                .filter(findings -> findings.ha().hasAllEvents())
+                .ifPresent(EarlierStartFailureCheck::report);
     }
 
     private static void report(PreflightFindings findings) {

@@ -35,7 +35,7 @@ public final class UntestedFailoverCheck extends HealthCheck {
         Set<String> older = new TreeSet<>();
         for (RespondingNode node : ha.cluster().proven().nodes()) {
             PreflightFacts facts = node.facts().preflight();
-            if (facts != null) {
+            if (facts != null && node.facts().haState().isPresent()) {
                 testing.add(node.name());
             } else if (PreflightFacts.areUnsupportedBy(node.facts())) {
                 older.add(node.toString());

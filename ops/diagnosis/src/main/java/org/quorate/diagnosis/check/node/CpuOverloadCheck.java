@@ -34,6 +34,7 @@ public final class CpuOverloadCheck extends HealthCheck {
             if (machine != null && node.facts().isOverloaded()) {
                 exam.report(Severity.WARNING, node.id(), "the CPUs of " + node + " are overloaded")
                         .because(evidence(machine))
+                        .rankAsRisk()
                         .suggestFix(
                                 "Stop, limit or move the programs that cause the load. This command lists the busiest processes.",
                                 CommandRisk.ONLY_READS,
