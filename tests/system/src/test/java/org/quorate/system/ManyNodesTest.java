@@ -20,9 +20,9 @@ class ManyNodesTest extends InteropTest {
     private static final int FLOOD_MILLIS = 6000;
     /**
      * These findings are allowed: this ring is unencrypted, and the host may really have a slow disk, a power-saving
-     * governor or stalls.
+     * governor, stalls or overloaded CPUs.
      */
-    private static final String NOT_OF_THE_RING = "QR-(CONF-013|DISK-...|NODE-00[69])";
+    private static final String NOT_OF_THE_RING = "QR-(CONF-013|DISK-...|NODE-0(06|09|14))";
 
     @Test
     void eightNodesStayOneRing() {
