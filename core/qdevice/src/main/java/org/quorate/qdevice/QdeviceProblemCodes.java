@@ -7,8 +7,6 @@ public final class QdeviceProblemCodes {
 
     /** The connection has ended between StartTLS and the answer to Init. */
     public static final String TLS_FAILED = "qnetd-tls-failed";
-    /** The certificate of qnetd is from another CA, or is not valid now. */
-    public static final String QNETD_UNTRUSTED = "qnetd-untrusted";
 
     /** The server is no qnetd, or lacks something that the QDevice needs. */
     public static final String QNETD_INCOMPATIBLE = "qnetd-incompatible";

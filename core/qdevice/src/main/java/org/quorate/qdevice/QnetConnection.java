@@ -13,11 +13,6 @@ public interface QnetConnection {
          * @param failure the error, or an empty string if the peer closed the connection cleanly
          */
         void onClosed(String failure);
-
-        /** Signals that the connection is closed, because no trusted CA vouches for the certificate of the peer. */
-        default void onUntrusted(String failure) {
-            onClosed(failure);
-        }
     }
 
     void send(byte[] message);

@@ -252,11 +252,18 @@ final class ServiceHealth {
         env.log().warn("service " + sid + " has failed - " + findings.problem);
         if (!hasGivenUp()) {
             env.event(
-                    restarts ? HaEvent.Kind.SERVICE_UNHEALTHY : HaEvent.Kind.SERVICE_GIVEN_UP,
+                    HaEvent.Kind.SERVICE_UNHEALTHY,
                     sid,
                     env.node(),
                     sid + " is " + (restarts ? "restarted" : "given up") + " on " + env.node() + ", because "
                             + findings.problem);
+            if (!restarts) {
+                env.event(
+                        HaEvent.Kind.SERVICE_GIVEN_UP,
+                        sid,
+                        env.node(),
+                        sid + " has no restart left on " + env.node() + ": " + findings.problem);
+            }
         }
         enter(restarts ? Phase.RESTARTING : Phase.GIVEN_UP);
     }

@@ -246,11 +246,6 @@ final class QnetdClientConnection implements QnetConnection.Receiver {
                         + (failure.isEmpty() ? "The server closed the connection" : failure));
     }
 
-    @Override
-    public void onUntrusted(String failure) {
-        disconnect(QdeviceProblemCodes.QNETD_UNTRUSTED, "Can't connect to qnetd host. " + failure);
-    }
-
     private void remember(EventCode code, String text) {
         qdeviceStateMachine.host.remember(EventData.of(code).withSubject(address.toString()), text);
     }

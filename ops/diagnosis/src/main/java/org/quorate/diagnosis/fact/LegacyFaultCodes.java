@@ -39,9 +39,8 @@ final class LegacyFaultCodes {
         return failure.contains("; ssh: ");
     }
 
-    static String ofProblem(String code, String text) {
-        return code.equals(QdeviceProblemCodes.TLS_FAILED) && text.contains("issued by another CA")
-                ? QdeviceProblemCodes.QNETD_UNTRUSTED
-                : code;
+    /** The QDevice still publishes one code for all failures of TLS, because programs match it. */
+    static boolean distrustsQnetd(String code, String text) {
+        return code.equals(QdeviceProblemCodes.TLS_FAILED) && text.contains("issued by another CA");
     }
 }

@@ -43,8 +43,9 @@ public record UnitDetails(
      * @param hasExited whether the process that published it is gone
      */
     public record Problem(String code, String text, long ageMs, boolean hasExited) {
-        public Problem {
-            code = LegacyFaultCodes.ofProblem(code, text);
+        /** Returns whether the QDevice has refused qnetd's certificate. */
+        public boolean distrustsQnetd() {
+            return LegacyFaultCodes.distrustsQnetd(code, text);
         }
     }
 

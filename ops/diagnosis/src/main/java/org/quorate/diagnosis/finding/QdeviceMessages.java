@@ -61,7 +61,9 @@ public final class QdeviceMessages {
 
     /** Returns whether the QDevice's last error says that another CA has signed qnetd's certificate. */
     public static boolean distrustsQnetd(RespondingNode node) {
-        return problem(node, SystemdUnitFacts.DEVICE, QdeviceProblemCodes.QNETD_UNTRUSTED)
+        return details(node, SystemdUnitFacts.DEVICE)
+                        .map(UnitDetails::problem)
+                        .filter(UnitDetails.Problem::distrustsQnetd)
                         .isPresent()
                 || ServiceFacts.of(node.facts()).lastWords(SystemdUnitFacts.DEVICE).stream()
                         .limit(1)

@@ -35,8 +35,8 @@ class LegacyFaultCodesTest {
                 .isTrue();
         assertThat(new UnitDetails.Problem(
                                 "qnetd-tls-failed", "The peer's certificate was issued by another CA", 0, false)
-                        .code())
-                .isEqualTo("qnetd-untrusted");
+                        .distrustsQnetd())
+                .isTrue();
     }
 
     private static <T> T failure(String text, Class<T> type) {

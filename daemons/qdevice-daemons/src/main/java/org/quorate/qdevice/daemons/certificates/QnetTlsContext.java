@@ -161,7 +161,7 @@ public final class QnetTlsContext {
                                                 .toList()),
                                 rules);
             } catch (GeneralSecurityException e) {
-                throw new UntrustedPeerException(
+                throw new CertificateException(
                         "The peer's certificate was issued by another CA, or is expired or not yet valid ("
                                 + e.getMessage() + ')',
                         e);
@@ -171,20 +171,6 @@ public final class QnetTlsContext {
         @Override
         public X509Certificate[] getAcceptedIssuers() {
             return authorities.apply(List.of()).toArray(X509Certificate[]::new);
-        }
-    }
-
-    /** Returns whether a handshake has failed because no trusted CA vouches for the certificate of the peer. */
-    public static boolean isUntrusted(Throwable failure) {
-        Throwable cause = failure.getCause();
-        return failure instanceof UntrustedPeerException || (cause != null && isUntrusted(cause));
-    }
-
-    private static final class UntrustedPeerException extends CertificateException {
-        private static final long serialVersionUID = 1L;
-
-        UntrustedPeerException(String message, Throwable cause) {
-            super(message, cause);
         }
     }
 }

@@ -71,7 +71,7 @@ public final class QnetTcpConnection implements QnetConnection {
                 Thread.startVirtualThread(() -> read(socket));
                 write(socket);
             } catch (IOException | InterruptedException e) {
-                end(QdeviceDaemonLog.reason(e), QnetTlsContext.isUntrusted(e));
+                end(QdeviceDaemonLog.reason(e));
             } finally {
                 secured.cancel(false);
             }
@@ -121,16 +121,10 @@ public final class QnetTcpConnection implements QnetConnection {
     }
 
     private void end(String failure) {
-        end(failure, false);
-    }
-
-    private void end(String failure, boolean isUntrusted) {
         loop.execute(() -> {
             Receiver last = receiver;
             close();
-            if (last != null && isUntrusted) {
-                last.onUntrusted(failure);
-            } else if (last != null) {
+            if (last != null) {
                 last.onClosed(failure);
             }
         });

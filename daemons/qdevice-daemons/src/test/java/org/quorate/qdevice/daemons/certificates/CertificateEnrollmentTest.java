@@ -49,8 +49,7 @@ class CertificateEnrollmentTest {
             QdeviceCertificateStore node = new QdeviceCertificateStore(new NssDatabase(work.resolve("node")));
             assertThatThrownBy(() -> CertificateEnrollment.redeem(
                             new QnetdInvitation("lab", server.address, "0".repeat(64), invitation.secret()), node))
-                    .hasMessageContaining("issued by another CA")
-                    .matches(QnetTlsContext::isUntrusted);
+                    .hasMessageContaining("issued by another CA");
             CertificateEnrollment.redeem(invitation, node);
 
             QnetTlsContext member = node.store().open(OWN, false);
