@@ -29,6 +29,7 @@ class RollingRunTest extends HaLeaseTestBase {
         String corosync = one.output(mainPid("corosync"));
         three.output("touch /srv/shared/ready && quorate rolling resume --no-wait");
         awaitHa("the first turn", () -> Files.exists(room.shared().resolve("done")));
+        awaitHa("the services to leave " + two, () -> unitsOn(two).isEmpty());
         note(two.output("quorate rolling status --wait 2>&1"));
         assertThat(one.output(mainPid("corosync"))).isNotEqualTo(corosync);
         assertThat(one.output("cat /srv/shared/done; dpkg --audit")).isEqualTo(one + "\n" + two + "\n");
