@@ -2,6 +2,7 @@ package org.quorate.cli.ha;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -12,6 +13,8 @@ import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ha.HaHost;
 import org.quorate.management.ha.HaOperations;
+import org.quorate.management.ha.HaRequest;
+import org.quorate.posix.process.UnixAccounts;
 
 /** Runs an {@code ha-manager} command line and returns its exit status (spec 75 §13). */
 public final class HaCommandLine {
@@ -75,7 +78,11 @@ public final class HaCommandLine {
         }
         try {
             if (verb == HaSubcommand.PREFLIGHT) {
-                return new PreflightCommand(facts, console).run(call.presentation());
+                PreflightCommand.FenceTest fenceTest =
+                        name -> new HaOperations(connection.open().host(), console)
+                                .run(HaRequest.TEST_FENCE_DEVICE, Map.of("node", name));
+                return new PreflightCommand(facts, UnixAccounts.effectiveUser() == 0 ? fenceTest : null, console)
+                        .run(call.presentation());
             }
             Node node = connection.open();
             HaOperations operations = new HaOperations(node.host(), console);

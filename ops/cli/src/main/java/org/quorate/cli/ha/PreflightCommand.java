@@ -1,5 +1,6 @@
 package org.quorate.cli.ha;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,8 +8,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.cli.selection.PatienceOption;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.HaGuardFacts;
+import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.PreflightFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
@@ -20,18 +24,32 @@ import org.quorate.diagnosis.preflight.Preflight;
 import org.quorate.diagnosis.preflight.PreflightJson;
 import org.quorate.diagnosis.preflight.Readiness;
 import org.quorate.diagnosis.probe.Patience;
+import org.quorate.diagnosis.probe.ProbeDeadline;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ValidatedParameters;
 
-/** {@code ha-manager preflight}. */
-record PreflightCommand(HaCommandLine.FactsSource source, OperatorConsole console) {
+/**
+ * {@code ha-manager preflight}.
+ *
+ * @param fenceTest {@code null} for a user other than root, who cannot read the settings of the devices
+ */
+record PreflightCommand(
+        HaCommandLine.FactsSource source, @Nullable FenceTest fenceTest, OperatorConsole console) {
+    /** Asks the fence devices of a node for its power, and throws if one does not work. */
+    @FunctionalInterface
+    interface FenceTest {
+        void run(String node) throws IOException;
+    }
+
     /** The last answers, and the nodes that were busy in all of them. */
     private record Answers(ClusterFacts facts, List<String> unfinished) {}
 
     /** Prints the forecast, and returns the exit status. */
     int run(ValidatedParameters options) throws OperationException {
-        Answers answers = collect(options.number("timeout", (int) Patience.DEFAULT_LIMIT.toSeconds()));
+        int timeoutSeconds = options.number("timeout", (int) Patience.DEFAULT_LIMIT.toSeconds());
+        ProbeDeadline deadline = ProbeDeadline.fixed(Duration.ofSeconds(timeoutSeconds));
+        Answers answers = collect(timeoutSeconds);
         ClusterFacts facts = answers.facts();
         Optional<Preflight> result = Preflight.of(facts);
         if (options.has("node")) {
@@ -45,7 +63,9 @@ record PreflightCommand(HaCommandLine.FactsSource source, OperatorConsole consol
             result = result.map(all -> all.only(node));
         }
         result = result.map(shown -> new Preflight(
-                shown.losses(),
+                shown.losses().stream()
+                        .map(loss -> withFenceTest(loss, facts, deadline))
+                        .toList(),
                 Stream.concat(
                                 shown.obstacles().stream(),
                                 answers.unfinished().stream().map(Obstacle::unfinished))
@@ -64,6 +84,35 @@ record PreflightCommand(HaCommandLine.FactsSource source, OperatorConsole consol
             case UNKNOWN -> 1;
             case AT_RISK -> 2;
         };
+    }
+
+    /** The master's last test can be ten minutes old. A node does not test its own device, which it often cannot reach. */
+    private NodeLoss withFenceTest(NodeLoss loss, ClusterFacts facts, ProbeDeadline deadline) {
+        String node = loss.node();
+        boolean hasDevice = HaOverview.current(facts)
+                .flatMap(ha -> ha.state().node(node))
+                .filter(each -> each.hasGuard(HaGuardFacts::fenceDevice))
+                .isPresent();
+        FenceTest test = fenceTest;
+        if (test == null || !hasDevice || node.equals(facts.own().name())) {
+            return loss;
+        }
+        Obstacle untested =
+                new Obstacle(Obstacle.Kind.UNKNOWN, node, "the fence device of " + node + " was not tested in time");
+        if (deadline.isOver()) {
+            return loss.with(untested);
+        }
+        console.warn("Testing the fence device of " + TextFormatting.printable(node) + '.');
+        try {
+            return deadline.await(ProbeDeadline.begin("fence test", () -> {
+                test.run(node);
+                return loss;
+            }));
+        } catch (ProbeDeadline.DeadlineExceededException late) {
+            return loss.with(untested);
+        } catch (IOException e) {
+            return loss.with(new Obstacle(Obstacle.Kind.FENCING, node, String.valueOf(e.getMessage())));
+        }
     }
 
     /** The first inspection on a node with many services outlasts a query, and goes on in the background. */

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.diagnosis.fact.ClusterFacts;
@@ -12,6 +14,7 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.probe.FactsJson;
+import org.quorate.management.ParameterSchema;
 
 class PreflightCommandTest {
     private final HaFixture cluster;
@@ -22,6 +25,10 @@ class PreflightCommandTest {
 
     /** Returns the answers of two nodes with a QDevice, of which the second reports these problems. */
     private static ClusterFacts facts(String problems, boolean isPending) throws IOException {
+        return facts(problems, isPending, "");
+    }
+
+    private static ClusterFacts facts(String problems, boolean isPending, String guard) throws IOException {
         String json = """
                 {"tree": {"state": "WRITABLE"},
                  "ring": {"settings": {}, "quorate": true, "members": [1, 2], "votes": {"total": 3, "quorum": 2, "of_members": {"1": 1, "2": 1}}},
@@ -29,7 +36,7 @@ class PreflightCommandTest {
                    "services": [{"id": "vm:100", "node": "a", "state": "started", "requested": "started", "running": true}]}},
                  "preflight": {"superseded": %s,
                    "placements": [{"service": "vm:100", "from": "a", "to": "b"}], "services": [{"id": "vm:100"%s}]}}
-                """;
+                """.replace("\"mode\"", guard + "\"mode\"");
         NodeFacts first = FactsJson.MAPPER.readValue(json.formatted(false, ""), NodeFacts.class);
         NodeFacts second = FactsJson.MAPPER.readValue(json.formatted(isPending, problems), NodeFacts.class);
         return new ClusterFacts(
@@ -72,6 +79,18 @@ class PreflightCommandTest {
         assertThat(cluster.refusal("preflight c")).contains("no such node 'c'; the cluster has a and b");
         assertThat(cluster.refusal("preflight a b")).contains("too many arguments");
         assertThat(cluster.refusal("preflight --timeout 1")).contains("timeout");
+    }
+
+    @Test
+    void theFenceDevicesOfTheOtherNodesAreTestedNow() throws IOException {
+        ClusterFacts facts = facts("", false, "\"guard\": {\"fence_device\": true}, ");
+        List<String> lines = new ArrayList<>();
+        PreflightCommand.FenceTest refusal = node -> {
+            throw new IOException("wrong password for " + node);
+        };
+        assertThat(new PreflightCommand(_ -> facts, refusal, lines::add).run(ParameterSchema.NONE.check(Map.of())))
+                .isEqualTo(2);
+        assertThat(lines.getLast()).contains("! wrong password for b").doesNotContain("password for a");
     }
 
     @Test

@@ -90,7 +90,21 @@ public record HaServiceFailure(String node, long ageMs, int count, String cause,
                 .map(failure -> ha.local(name)
                         .instance(service.id())
                         .map(failure::withJournal)
-                        .orElse(failure));
+                        .orElse(failure))
+                .map(failure -> facts == null ? failure : failure.withObstacle(facts, service.id()));
+    }
+
+    /** Many agents say only that their program has not started. The preflight may know why. */
+    private HaServiceFailure withObstacle(NodeFacts facts, String sid) {
+        return Stream.ofNullable(facts.preflight())
+                .filter(_ -> isVague() || ServiceIds.type(sid).equals(ServiceIds.OCF_TYPE))
+                .flatMap(preflight -> preflight.services().stream())
+                .filter(inspected -> inspected.id().equals(sid))
+                .flatMap(inspected -> inspected.problems().stream())
+                .filter(problem -> !problem.contains(cause))
+                .findFirst()
+                .map(problem -> new HaServiceFailure(node, ageMs, count, cause + "; " + problem, lines))
+                .orElse(this);
     }
 
     /** The event with which the master gives a guest up has no reason. */

@@ -12,6 +12,15 @@ import java.util.stream.Stream;
  * @param obstacles what stands against the recovery of any service
  */
 public record NodeLoss(String node, OptionalInt seconds, List<Obstacle> obstacles, List<Failover> services) {
+    /** Returns this forecast with a further obstacle, and therefore without a time. */
+    public NodeLoss with(Obstacle obstacle) {
+        return new NodeLoss(
+                node,
+                OptionalInt.empty(),
+                Stream.concat(obstacles.stream(), Stream.of(obstacle)).toList(),
+                services);
+    }
+
     /** Returns whether the cluster keeps quorum, and each service of the node starts on its target. */
     public Readiness readiness() {
         return Readiness.of(

@@ -10,6 +10,7 @@ import static org.quorate.diagnosis.check.ha.FakeHaCluster.service;
 import static org.quorate.diagnosis.check.ha.FakeHaCluster.with;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.fact.HaFacts;
@@ -37,6 +38,18 @@ class ServiceErrorCheckTest {
         assertThat(finding.headline()).isEqualTo(WEB + " has failed on pvhp3 (node 3): no such user");
         assertThat(finding.symptoms()).extracting(Finding.Symptom::headline).contains("ip:10.0.0.9 waits for " + WEB);
         assertThat(cluster.report().findings()).hasSize(1);
+    }
+
+    @Test
+    void thePreflightAddsWhatAnAgentDoesNotSay() {
+        FakeClusterFacts cluster = failed(with(service("ocf:db", false)), "the server failed to start", "")
+                .all(SERVICE + "state", "error")
+                .set(
+                        3,
+                        "/preflight",
+                        Map.of("services", List.of(Map.of("id", "ocf:db", "problems", List.of("unknown variable")))));
+        assertThat(cluster.first(new ServiceErrorCheck(), Severity.FAILURE).headline())
+                .endsWith("the server failed to start; unknown variable");
     }
 
     @Test
