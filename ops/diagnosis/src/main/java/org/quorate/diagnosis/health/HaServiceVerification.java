@@ -53,9 +53,12 @@ public final class HaServiceVerification {
                             + " can say whether it runs there");
         }
         if (service.state().equals("fence") || (!service.node().isEmpty() && ha.isAbsent(service.node()))) {
+            String remedy = service.state().equals("freeze")
+                    ? ", and stays frozen until that node is back, or is powered off and 'ha-manager confirm-off' says so"
+                    : "";
             return isWanted
-                    ? Optional.of(
-                            new Deviation(Severity.FAILURE, service.id() + " has not been recovered from " + node))
+                    ? Optional.of(new Deviation(
+                            Severity.FAILURE, service.id() + " has not been recovered from " + node + remedy))
                     : Optional.empty();
         }
         Optional<Deviation> observed =
@@ -91,11 +94,13 @@ public final class HaServiceVerification {
                 isUnwatched || Math.min(instance.ageMs(), ha.quietMs(service)) > SLOW_MS
                         ? Severity.FAILURE
                         : Severity.NOTE,
-                service.id() + " does not run on " + node + ", although HA shows no failure"
-                        + (instance.state().equals("failed")
-                                        && !instance.errors().isEmpty()
-                                ? ": " + instance.errors().getFirst()
-                                : "")));
+                service.id() + " does not run on " + node + ", although HA shows no failure" + errorOf(instance)));
+    }
+
+    private static String errorOf(HaLocalFacts.Instance instance) {
+        return instance.state().equals("failed") && !instance.errors().isEmpty()
+                ? ": " + instance.errors().getFirst()
+                : "";
     }
 
     private static Optional<Deviation> ofState(HaOverview ha, HaClusterState.Service service) {
@@ -120,7 +125,11 @@ public final class HaServiceVerification {
             return after(quietMs, service, "is not managed until the HA manager on " + node + " is back");
         }
         if (!service.requested().equals("started")) {
-            return after(quietMs, service, "has not stopped on " + node);
+            String error = ha.local(service.node())
+                    .instance(service.id())
+                    .map(HaServiceVerification::errorOf)
+                    .orElse("");
+            return after(quietMs, service, "has not stopped on " + node + error);
         }
         List<String> awaited = service.after().stream()
                 .filter(sid -> ha.state()

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaClusterState.Service;
+import org.quorate.diagnosis.fact.HaLocalFacts.Instance;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.HaRuleFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
@@ -43,7 +44,12 @@ public final class BlockedServiceCheck extends HealthCheck {
             if (!service.requested().equals("started")) {
                 continue;
             }
-            if (!service.running()) {
+            // While a prerequisite is still stopping, the master counts the services after it as running.
+            if (!service.running()
+                    || ha.local(service.node())
+                            .instance(service.id())
+                            .filter(Instance::isDown)
+                            .isPresent()) {
                 examineOrder(exam, ha, service);
             }
             if (service.state().matches("started|request_start|stopped")

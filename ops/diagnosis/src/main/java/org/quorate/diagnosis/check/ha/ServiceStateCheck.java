@@ -1,7 +1,6 @@
 package org.quorate.diagnosis.check.ha;
 
 import org.quorate.diagnosis.fact.HaClusterState.Service;
-import org.quorate.diagnosis.fact.HaLocalFacts.Instance;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.CommandRisk;
@@ -41,11 +40,13 @@ public final class ServiceStateCheck extends HealthCheck {
         FindingBuilder finding = exam.report(deviation.severity(), ha.id(service.node()), deviation.headline())
                 .because("its state is " + service.state() + ", and " + service.requested() + " is requested")
                 .because(HaServiceVerification.complaints(ha, service));
-        // A job that systemd has begun waits for nothing of HA.
+        // A job that systemd has begun, or a stop that has failed, waits for nothing of HA.
         boolean hasJob = ha.isMember(service.node())
                 && ha.local(service.node())
                         .instance(service.id())
-                        .filter(Instance::isChanging)
+                        .filter(instance -> instance.isChanging()
+                                || (service.state().equals("request_stop")
+                                        && instance.state().equals("failed")))
                         .isPresent();
         AffectedComponent component = AffectedComponent.haService(service.id());
         HaFixCommands commands = new HaFixCommands(ha);

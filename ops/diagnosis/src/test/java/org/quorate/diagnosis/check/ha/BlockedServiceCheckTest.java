@@ -9,8 +9,12 @@ import static org.quorate.diagnosis.check.ha.FakeHaCluster.with;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.fact.HaLocalFacts.Instance;
 import org.quorate.diagnosis.fact.HaRuleFacts;
+import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class BlockedServiceCheckTest {
@@ -25,6 +29,25 @@ class BlockedServiceCheckTest {
                         .first(new BlockedServiceCheck(), Severity.FAILURE)
                         .headline())
                 .endsWith("in turn");
+    }
+
+    @Test
+    void aPrerequisiteThatFailsToStopIsQuoted() {
+        FakeClusterFacts cluster = with(service("ocf:data", true), service(WEB, true, "ocf:data"))
+                .all(FakeHaCluster.SERVICE + "requested", "stopped")
+                .all(FakeHaCluster.SERVICE + "state", "request_stop")
+                .set(
+                        3,
+                        "/ha/local/instances",
+                        List.of(
+                                new Instance(
+                                        "ocf:data", "", "failed", 9000, List.of("cannot unmount"), 9000, List.of()),
+                                new Instance(WEB, "", "inactive", 60_000, List.of(), 0, List.of())));
+        assertThat(Stream.concat(cluster.report().findings().stream(), cluster.report().notes().stream()))
+                .extracting(Finding::headline)
+                .containsExactlyInAnyOrder(
+                        "ocf:data has not stopped on pvhp3 (node 3): cannot unmount",
+                        WEB + " does not start, because it waits for ocf:data, which is set to stopped");
     }
 
     @Test

@@ -26,6 +26,16 @@ class FrozenServiceCheckTest {
                 .doesNotContain(new FrozenServiceCheck().code());
     }
 
+    @Test
+    void theWayOutIsShownUnderTheAbsentNodeAtOnce() {
+        FakeClusterFacts cluster = FakeHaCluster.with(FakeHaCluster.service(FakeHaCluster.WEB, true))
+                .all(SERVICE + "state", "freeze")
+                .out(3)
+                .silent(3);
+        assertThat(cluster.report().findings().getFirst().symptoms())
+                .anyMatch(symptom -> symptom.headline().contains("confirm-off"));
+    }
+
     private static FakeClusterFacts frozenFor(long millis) {
         return healthy()
                 .all(SERVICE + "state", "freeze")
