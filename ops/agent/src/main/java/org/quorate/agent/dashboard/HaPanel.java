@@ -106,7 +106,9 @@ record HaPanel(
                                 row.requested,
                                 row.inError,
                                 row.failures,
-                                row.events))
+                                row.events.stream()
+                                        .map(event -> event.within(verdict))
+                                        .toList()))
                         .toList(),
                 unlisted,
                 nodes.stream()

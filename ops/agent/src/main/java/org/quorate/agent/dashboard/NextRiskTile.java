@@ -68,7 +68,7 @@ final class NextRiskTile {
                 .map(TextFormatting::printable)
                 .orElse("No node could read the HA state.");
         if (failover == Readiness.AT_RISK) {
-            return new TileContent(StatusLevel.WARNING, "A failover may fail", forecast).linkedTo(HA_SECTION);
+            return new TileContent(StatusLevel.WARNING, "A failover may fail", forecast);
         }
         List<String> hanging = onLastLink(facts, links);
         if (!hanging.isEmpty()) {

@@ -47,4 +47,9 @@ record ServiceEvent(long atMs, StatusLevel level, String node, String text) {
         return new ServiceEvent(
                 event.atMs() - node.skewMs(), level, node.name(), TextFormatting.printable(event.text()));
     }
+
+    /** A past failure keeps its color only while the verdict is as bad. */
+    ServiceEvent within(Verdict verdict) {
+        return new ServiceEvent(atMs, verdict.limit(level), node, text);
+    }
 }
