@@ -102,7 +102,10 @@ public final class ApiService {
         ClusterFactsCollector forViewers =
                 new RealClusterFactsCollector(collector, RealClusterFactsCollector.Reach.HTTPS);
         return new HttpsListeners(
-                log, problems, nodes, RouteTables.withApi(machine, forViewers, collector::gather, alerts));
+                log,
+                problems,
+                nodes,
+                RouteTables.withApi(machine, forViewers, collector::gather, collector::gatherForMetrics, alerts));
     }
 
     private static void startHaWhenNeeded(OperatorConsole log) {

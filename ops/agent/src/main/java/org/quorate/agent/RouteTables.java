@@ -16,7 +16,6 @@ import org.quorate.agent.http.Route;
 import org.quorate.agent.http.Router;
 import org.quorate.agent.metrics.MetricsHandler;
 import org.quorate.diagnosis.fact.NodeFacts;
-import org.quorate.diagnosis.probe.NodeFactsCollector;
 import org.quorate.diagnosis.transport.ClusterFactsCollector;
 import org.quorate.diagnosis.transport.FactsResponse;
 import org.quorate.host.ApiSettings;
@@ -41,7 +40,12 @@ final class RouteTables {
             Consumer<String> failedLogins) {}
 
     /** Returns the router of the service. */
-    static Router withApi(Machine machine, ClusterFactsCollector cluster, FactsResponse.Source own, AlertService alerts)
+    static Router withApi(
+            Machine machine,
+            ClusterFactsCollector cluster,
+            FactsResponse.Source own,
+            Supplier<NodeFacts> forMetrics,
+            AlertService alerts)
             throws IOException {
         ClusterCredentials credentials = new ClusterCredentials(machine.host);
         LoginGate gate = new LoginGate(machine.host.time(), machine.nodes, machine.failedLogins);
@@ -51,14 +55,7 @@ final class RouteTables {
                 new RequestAuthenticator(machine.host, credentials, machine.nodes, tokenGate, machine.settings);
         LoginHandler logins = new LoginHandler(machine.host, machine.log, credentials, gate, machine.root);
         ApiRoutes api = new ApiRoutes(machine.host, machine.log, credentials, authenticator, logins, own, alerts);
-        return new Router(Stream.concat(
-                        api.routes().stream(),
-                        pages(
-                                authenticator::mayRead,
-                                true,
-                                cluster,
-                                () -> own.gather(
-                                        NodeFactsCollector.USUAL_BUDGET, NodeFactsCollector.SCRAPE_LIMIT, false)))
+        return new Router(Stream.concat(api.routes().stream(), pages(authenticator::mayRead, true, cluster, forMetrics))
                 .toList());
     }
 

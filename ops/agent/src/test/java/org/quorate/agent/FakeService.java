@@ -73,6 +73,7 @@ final class FakeService implements HostClock, RootAccount {
                     throw new AssertionError("no request here opens the stream");
                 },
                 (_, _, _) -> facts,
+                () -> facts,
                 new AlertService(
                         _ -> {
                             throw new AssertionError("there is no target");

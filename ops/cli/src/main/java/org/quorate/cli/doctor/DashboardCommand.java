@@ -53,10 +53,8 @@ public final class DashboardCommand implements Callable<Integer> {
         }
         ClusterFactsCollector collector = diagnosisTargetOptions.surveyForViewers();
         NodeFactsCollector nodeFactsCollector = diagnosisTargetOptions.gatherer();
-        try (ReadOnlyHttpServer server = new ReadOnlyHttpServer(
-                address,
-                collector,
-                () -> nodeFactsCollector.gather(NodeFactsCollector.USUAL_BUDGET, NodeFactsCollector.SCRAPE_LIMIT))) {
+        try (ReadOnlyHttpServer server =
+                new ReadOnlyHttpServer(address, collector, nodeFactsCollector::gatherForMetrics)) {
             System.out.println("http://" + host + ':' + server.address().getPort() + '/');
             System.out.flush();
             if (!address.getAddress().isLoopbackAddress()) {

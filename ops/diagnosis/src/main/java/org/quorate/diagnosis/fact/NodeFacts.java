@@ -141,6 +141,48 @@ public record NodeFacts(
                 .build();
     }
 
+    /** Returns these facts with the result of a preflight. */
+    public NodeFacts withPreflight(PreflightFacts result) {
+        return with(result, unknown);
+    }
+
+    /** Returns these facts with the reason why the preflight has no result. */
+    public NodeFacts withUnknownPreflight(String reason) {
+        Map<String, String> missing = new TreeMap<>(unknown);
+        missing.put(PREFLIGHT, reason);
+        return with(null, missing);
+    }
+
+    private NodeFacts with(@Nullable PreflightFacts preflight, Map<String, String> unknown) {
+        return new NodeFacts(
+                nodeId,
+                host,
+                version,
+                takenMs,
+                conf,
+                ring,
+                programs,
+                units,
+                adapters,
+                echoes,
+                rules,
+                disks,
+                machine,
+                tree,
+                device,
+                events,
+                log,
+                pveCluster,
+                ha,
+                network,
+                services,
+                identity,
+                qnetd,
+                preflight,
+                acknowledged,
+                unknown);
+    }
+
     /** Returns the running configuration or, if corosync is not running, the one that it would start with. */
     public CorosyncSettings settings() {
         return ring != null ? ring.settings() : written();

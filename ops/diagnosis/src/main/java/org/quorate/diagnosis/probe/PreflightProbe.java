@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.PreflightFacts;
 import org.quorate.diagnosis.fact.RollingFacts;
 
@@ -45,9 +46,14 @@ final class PreflightProbe {
         this.clock = clock;
     }
 
-    PreflightFacts read(NodePaths nodePaths, HaFilesProbe.Reading reading, boolean isRoutine, ProbeDeadline deadline)
+    /** Returns nothing without HA services, or without quorum, where the files are too old for a forecast. */
+    Optional<PreflightFacts> inspect(
+            NodePaths nodePaths, HaFilesProbe.@Nullable Reading reading, boolean isRoutine, ProbeDeadline deadline)
             throws IOException {
-        return read(inputsOf(reading), () -> new PreflightPass(nodePaths, reading).run(), isRoutine, deadline);
+        return reading == null || reading.tree().state() != PmxcfsFacts.State.WRITABLE
+                ? Optional.empty()
+                : Optional.of(read(
+                        inputsOf(reading), () -> new PreflightPass(nodePaths, reading).run(), isRoutine, deadline));
     }
 
     /** Returns what a result depends on, without the time stamps that change in every round. */

@@ -96,6 +96,12 @@ public final class ProbeDeadline {
         return new ProbeDeadline(clock, endNanos, limitNanos, marginFactor, marginNanos + millis * MS);
     }
 
+    /** Returns a deadline that follows this one by this many ms. The present load stretches them, even at the limit. */
+    public ProbeDeadline withGrace(long millis) {
+        long stretch = (long) (millis * MS * (clock.slowdown() - 1));
+        return new ProbeDeadline(clock, endNanos, limitNanos + stretch, marginFactor, marginNanos - millis * MS);
+    }
+
     /** Returns an independent deadline on the same clock, whose budget begins now. */
     ProbeDeadline after(Duration budget) {
         return of(clock, budget, budget.multipliedBy(ProbeClock.MAX_SLOWDOWN + 1));

@@ -56,6 +56,11 @@ final class ProbeExecutor {
             }
         }
 
+        /** Works like {@link #peek}, but throws if the probe fails or times out. */
+        T await(ProbeDeadline probeDeadline) throws IOException {
+            return probeDeadline.await(answer);
+        }
+
         /** Returns the result if the probe has already succeeded, without waiting. */
         T ifDone(T otherwise) {
             return answer.state() == Future.State.SUCCESS ? answer.resultNow() : otherwise;

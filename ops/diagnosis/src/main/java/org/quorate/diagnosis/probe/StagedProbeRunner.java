@@ -27,7 +27,6 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeFactsBuilder;
 import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
-import org.quorate.diagnosis.fact.PreflightFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.QdeviceFacts;
 import org.quorate.diagnosis.fact.QnetdFacts;
@@ -83,7 +82,6 @@ final class StagedProbeRunner {
             PendingProbe<Optional<ServiceFacts>> services,
             PendingProbe<Optional<IdentityFacts>> identity,
             PendingProbe<Optional<HaFilesProbe.Reading>> haFiles,
-            PendingProbe<Optional<PreflightFacts>> preflight,
             PendingProbe<List<HaFacts.Event>> haEvents) {}
 
     /** The state of the ring and its links, and the probes that look for the cause of a fault there. */
@@ -122,13 +120,12 @@ final class StagedProbeRunner {
     private final DiskProbe diskProbe;
     private final boolean isRoutine;
     private final ServiceProbe serviceProbe;
-    private final PreflightProbe preflightProbe;
     private final ProbeDeadline whole;
     private final ProbeDeadline early;
     private final boolean isMachine;
     private final long lagAtStartMs = ProbeClock.SYSTEM.lagMs();
     private volatile @Nullable FirstStage startedFirst;
-    private volatile @Nullable SecondStage startedSecond;
+    private final CompletableFuture<SecondStage> startedSecond = new CompletableFuture<>();
 
     /** Whether all nodes and links were up at the first look. It is not complete while corosync has not answered. */
     private final CompletableFuture<Boolean> isRingSound = new CompletableFuture<>();
@@ -139,14 +136,12 @@ final class StagedProbeRunner {
             DiskProbe diskProbe,
             boolean isRoutine,
             ServiceProbe serviceProbe,
-            PreflightProbe preflightProbe,
             ProbeDeadline whole) {
         this.nodePaths = nodePaths;
         this.probeExecutor = probeExecutor;
         this.diskProbe = diskProbe;
         this.isRoutine = isRoutine;
         this.serviceProbe = serviceProbe;
-        this.preflightProbe = preflightProbe;
         this.whole = whole;
         this.early = whole.less(LAST_STAGE_MS);
         this.isMachine = nodePaths.practice() == null;
@@ -157,7 +152,7 @@ final class StagedProbeRunner {
         FirstStage first = startFirstStage(conf);
         startedFirst = first;
         SecondStage second = startSecondStage(first);
-        startedSecond = second;
+        startedSecond.complete(second);
         HaLocalProbes.Pending ha = new HaLocalProbes(
                         nodePaths.nodeName(),
                         () -> second.haFiles().peek(Optional.empty(), whole).map(HaFilesProbe.Reading::state),
@@ -165,6 +160,11 @@ final class StagedProbeRunner {
                         whole)
                 .start(probeExecutor, isMachine, second.setup()::ways);
         return collect(first, second, startThirdStage(first, second), ha);
+    }
+
+    /** Waits for the HA files, which are read long before the run ends. Any thread may call it. */
+    Optional<HaFilesProbe.Reading> awaitHaFiles() throws IOException {
+        return whole.await(startedSecond).haFiles().await(whole);
     }
 
     /** Returns the main facts that are known by now, and lists all others as unknown. Any thread may call it. */
@@ -188,12 +188,10 @@ final class StagedProbeRunner {
                 unknown.remove(NodeFacts.RING);
             });
         }
-        SecondStage second = startedSecond;
-        if (second != null) {
-            second.haFiles().ifDone(Optional.empty()).ifPresent(read -> {
+        if (startedSecond.isDone()) {
+            startedSecond.resultNow().haFiles().ifDone(Optional.empty()).ifPresent(read -> {
                 facts.ha(new HaFacts(read.state(), read.watchdogProblem(), List.of(), read.devices(), null));
                 unknown.remove(NodeFacts.HA_FILES);
-                unknown.put(NodeFacts.PREFLIGHT, NodeFacts.STARVED);
             });
         }
         return facts.machine(machine(first == null ? List.of() : first.busiest().ifDone(List.of())))
@@ -264,8 +262,6 @@ final class StagedProbeRunner {
                 .ifDone(Optional.empty())
                 .map(reading -> hasBadLink(reading.ring(), List.of()))
                 .orElse(true);
-        PendingProbe<Optional<HaFilesProbe.Reading>> haFiles =
-                probeExecutor.ask(NodeFacts.HA_FILES, () -> readHaFiles(first));
         return new SecondStage(
                 setup,
                 probeExecutor.askIf(
@@ -325,8 +321,7 @@ final class StagedProbeRunner {
                         NodeFacts.IDENTITY,
                         () -> Optional.of(IdentityProbe.read(nodePaths, setup.written(), setup.listedId(), early)),
                         Optional.empty()),
-                haFiles,
-                probeExecutor.ask(NodeFacts.PREFLIGHT, () -> readPreflight(haFiles)),
+                probeExecutor.ask(NodeFacts.HA_FILES, () -> readHaFiles(first)),
                 probeExecutor.ask(NodeFacts.HA_HISTORY, () -> HaHistoryProbe.read(nodePaths.haDirectory())));
     }
 
@@ -334,15 +329,6 @@ final class StagedProbeRunner {
     private Optional<HaFilesProbe.Reading> readHaFiles(FirstStage first) throws IOException {
         PmxcfsProbe.Reading tree = first.tree().peek(Optional.empty(), whole).orElse(null);
         return tree != null && tree.hasHaServices() ? HaFilesProbe.read(nodePaths, tree, whole) : Optional.empty();
-    }
-
-    /** The files of a node without quorum are old, so a forecast from them would be of no use. */
-    private Optional<PreflightFacts> readPreflight(PendingProbe<Optional<HaFilesProbe.Reading>> haFiles)
-            throws IOException {
-        HaFilesProbe.Reading files = haFiles.peek(Optional.empty(), whole).orElse(null);
-        return files != null && files.tree().state() == PmxcfsFacts.State.WRITABLE
-                ? Optional.of(preflightProbe.read(nodePaths, files, isRoutine, whole.less(100)))
-                : Optional.empty();
     }
 
     private ThirdStage startThirdStage(FirstStage first, SecondStage second) {
@@ -419,10 +405,6 @@ final class StagedProbeRunner {
                         second,
                         tree.filter(PmxcfsProbe.Reading::hasHaServices).isPresent(),
                         () -> ha.collect(first.units().peek(List.of(), whole), whole)))
-                .preflight(second.haFiles()
-                        .ifDone(Optional.empty())
-                        .flatMap(_ -> second.preflight().or(Optional.empty(), whole))
-                        .orElse(null))
                 .network(collectNetwork(second, rules))
                 .services(second.services().or(Optional.empty(), whole).orElse(null))
                 .identity(second.identity().or(Optional.empty(), whole).orElse(null))

@@ -57,7 +57,8 @@ public final class DoctorSocketClient implements ClusterFactsCollector.Waiting {
             Future<ObjectReader> reader =
                     ProbeDeadline.begin("reader", () -> FactsJson.MAPPER.readerFor(ClusterFacts.class));
             if (ask(server, probeDeadline, patience, null) == DoctorSocketServer.FACTS_GREETING) {
-                byte[] answer = probeDeadline.less(-CHECKS_MS).await(ProbeDeadline.begin("answer", in::readAllBytes));
+                byte[] answer =
+                        probeDeadline.withGrace(CHECKS_MS).await(ProbeDeadline.begin("answer", in::readAllBytes));
                 return ProbeDeadline.of(Patience.DEFAULT_LIMIT).await(reader).readValue(answer);
             }
         } catch (IOException noService) {
@@ -76,7 +77,7 @@ public final class DoctorSocketClient implements ClusterFactsCollector.Waiting {
             if (greeting == DoctorSocketServer.REPORT_GREETING) {
                 DataInputStream in = new DataInputStream(Channels.newInputStream(server));
                 return probeDeadline
-                        .less(-CHECKS_MS)
+                        .withGrace(CHECKS_MS)
                         .await(ProbeDeadline.begin("answer", () -> RenderedReport.readFrom(in)));
             }
         } catch (IOException noService) {
@@ -94,7 +95,7 @@ public final class DoctorSocketClient implements ClusterFactsCollector.Waiting {
             throws IOException {
         DataInputStream in = new DataInputStream(Channels.newInputStream(server));
         int first = ProbeDeadline.of(
-                        GREETING, probeDeadline.less(-GREETING.toMillis()).limit())
+                        GREETING, probeDeadline.withGrace(GREETING.toMillis()).limit())
                 .await(ProbeDeadline.begin("greeting", () -> {
                     server.connect(UnixDomainSocketAddress.of(socket));
                     DataOutputStream out =
@@ -111,7 +112,7 @@ public final class DoctorSocketClient implements ClusterFactsCollector.Waiting {
                     out.flush();
                     return in.read();
                 }));
-        return probeDeadline.less(-CHECKS_MS).await(ProbeDeadline.begin("progress", () -> {
+        return probeDeadline.withGrace(CHECKS_MS).await(ProbeDeadline.begin("progress", () -> {
             int next = first;
             for (; next == DoctorSocketServer.PROGRESS; next = in.read()) {
                 probeDeadline.extend(AFTER_PROGRESS);

@@ -11,6 +11,7 @@ import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
 import org.quorate.diagnosis.probe.FactsJson;
 import org.quorate.diagnosis.probe.NodePaths;
+import org.quorate.diagnosis.probe.ProbeClock;
 import org.quorate.diagnosis.probe.ProbeDeadline;
 import org.quorate.diagnosis.probe.ProbeSubprocess;
 
@@ -142,7 +143,7 @@ final class FactsClient {
         arguments.addAll(List.of(
                 "-oStrictHostKeyChecking=" + (isStrict ? "yes" : "no"),
                 "-oBatchMode=yes",
-                "-oConnectTimeout=1",
+                "-oConnectTimeout=" + Math.round(ProbeClock.SYSTEM.slowdown()),
                 "-oForwardAgent=no",
                 "-oLogLevel=ERROR",
                 "-l",

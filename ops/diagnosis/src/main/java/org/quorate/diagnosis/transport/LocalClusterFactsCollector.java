@@ -45,7 +45,8 @@ public final class LocalClusterFactsCollector implements ClusterFactsCollector.W
                         "gathering",
                         () -> collector.gather(
                                 probeDeadline.less(200).left(),
-                                probeDeadline.less(100).limit()))));
+                                probeDeadline.less(100).limit(),
+                                false))));
         List<NodeQueryResult> answers = new ArrayList<>();
         asked.forEach((id, facts) -> answers.add(
                 new NodeQueryResult(id, "node" + id, await(id, facts, probeDeadline, patience), "", "", 0)));

@@ -130,7 +130,8 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector.Wa
     private String awaited(Future<NodeFacts> own, Map<Long, PendingQuery> asked) {
         List<String> names = new ArrayList<>();
         if (!own.isDone()) {
-            names.add("this node (" + TextFormatting.count(nodeFactsCollector.pendingProbes(), "probe") + ')');
+            long probes = nodeFactsCollector.pendingProbes();
+            names.add(probes == 0 ? "this node" : "this node (" + TextFormatting.count(probes, "probe") + ')');
         }
         asked.values().stream().filter(query -> !query.answer.isDone()).forEach(query -> names.add(query.name));
         return TextFormatting.all(names);

@@ -44,6 +44,13 @@ class ProbeDeadlineTest {
     }
 
     @Test
+    void aGraceAfterTheLimitIsStretched() {
+        slowdown = 20;
+        assertThat(endMs(deadline)).isEqualTo(60_000);
+        assertThat(endMs(deadline.withGrace(1000))).isEqualTo(80_000);
+    }
+
+    @Test
     void progressExtendsOnlyItsOwnQueryAndNeverTheLimit() {
         ProbeDeadline query = deadline.copy();
         query.less(100).extend(Duration.ofSeconds(10));
