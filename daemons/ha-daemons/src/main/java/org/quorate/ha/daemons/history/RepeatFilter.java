@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.history;
 
+import org.quorate.ha.spi.HaEvent;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +16,9 @@ final class RepeatFilter {
 
     /** Returns false if the daemon's last event about this subject is the same, and is less than ten minutes old. */
     boolean admits(String subject, HaHistoryEntry entry) {
-        List<String> key = List.of(entry.source(), subject);
+        // Several fence devices that are retried would otherwise take turns as the last event.
+        boolean isOfDevice = entry.kind().equals(HaHistoryEntry.kindOf(HaEvent.Kind.FENCE_DEVICE_FAILED));
+        List<String> key = List.of(entry.source(), isOfDevice ? entry.text() : subject);
         HaHistoryEntry previous = last.get(key);
         if (previous != null
                 && previous.kind().equals(entry.kind())

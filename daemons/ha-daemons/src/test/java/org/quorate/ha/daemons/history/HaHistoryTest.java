@@ -204,4 +204,14 @@ class HaHistoryTest {
         lrm("first", Kind.WATCHDOG_ARMED, Kind.FENCED);
         assertThat(log).singleElement().asString().startsWith("cannot record HA events in " + directory);
     }
+
+    @Test
+    void fenceDevicesThatFailInTurnAreRecordedOnce() throws IOException {
+        run(Writer.MANAGER, "first", history -> {
+            for (String device : List.of("ipmi", "pdu", "ipmi", "pdu")) {
+                history.recordingCrm(NOWHERE).event(new HaEvent(Kind.FENCE_DEVICE_FAILED, "", "a", device));
+            }
+        });
+        assertThat(entries()).extracting(HaHistoryEntry::text).containsExactly("ipmi", "pdu");
+    }
 }
