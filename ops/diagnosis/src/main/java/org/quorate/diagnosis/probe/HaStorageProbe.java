@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.probe;
 
+import org.quorate.diagnosis.requirement.FileSystemSpace;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -15,8 +16,6 @@ import org.quorate.host.Mount;
 /** Finds the full file systems on which the main process of an HA service works or has files open. */
 final class HaStorageProbe {
     private static final int MAX_FILES = 64;
-    private static final int MAX_MOUNTS = 16;
-    private static final long FULL_BYTES = 1L << 20;
 
     private HaStorageProbe() {}
 
@@ -31,7 +30,7 @@ final class HaStorageProbe {
         List<String> stuck = new ArrayList<>();
         List<Impediment> full = new ArrayList<>();
         for (Map.Entry<String, List<String>> mount :
-                users.entrySet().stream().limit(MAX_MOUNTS).toList()) {
+                users.entrySet()) {
             if (ProbeSubprocess.isStuckOn(mount.getKey())) {
                 stuck.add(mount.getKey());
             } else if (isFull(mount.getKey(), deadline)) {
@@ -64,14 +63,7 @@ final class HaStorageProbe {
     private static boolean isFull(String point, ProbeDeadline deadline) throws IOException {
 
         // Only the children of a program that has timed out are remembered as stuck.
-        String answer =
-                ProbeSubprocess.output(deadline, "sh", "-c", "stat -f -c '%S %a %b %d %c' \"$0\"; exit $?", point);
-        long[] figures = Stream.of(answer.strip().split(" "))
-                .mapToLong(word -> new BigInteger(word).longValue())
-                .toArray();
-        DiskFacts disk = new DiskFacts(
-                point, point, figures[0] * figures[1], figures[0] * figures[2], false, -1, figures[3], figures[4], "");
-        return (disk.isLowOnSpace() && disk.freeBytes() < FULL_BYTES)
-                || (disk.isLowOnInodes() && disk.freeInodes() == 0);
+        String script = FileSystemSpace.COMMAND + "\"$0\"; exit $?";
+        return FileSystemSpace.isFull(ProbeSubprocess.output(deadline, "sh", "-c", script, point), false);
     }
 }

@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.probe;
 
+import org.quorate.diagnosis.requirement.ProgramOutput;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,10 +27,6 @@ record WorkloadLog(List<UnitLog.Entry> entries) {
                     + "|Read-only file|Input/output error|Cannot a(ssign|llocate)|syntax error|invalid value"
                     + "|unrecognized|does not exist|^timeout: ");
     private static final Pattern HARMLESS = Pattern.compile("\\b(warn|notice|INFO|DEBUG)\\b");
-
-    /** Without times and process ids, the same error reads the same on all nodes. */
-    private static final Pattern NOISE = Pattern.compile("^(ocf-exit-reason:|\\w{3} \\d\\d [\\d:]{8} |"
-            + "\\d{4}[-/]\\d\\d[-/]\\d\\d[ _T][\\d:.,]+ (\\w+ \\[\\d+] )?)|\\d+#\\d+: ");
 
     /** Returns how long ago the last failure was, or 0 if there is none. */
     long failureAgeMs() {
@@ -109,7 +106,7 @@ record WorkloadLog(List<UnitLog.Entry> entries) {
     private static List<String> quote(List<Stream<UnitLog.Entry>> ranks) {
         return ranks.stream()
                 .flatMap(rank -> rank)
-                .map(entry -> UnitLog.quote(NOISE.matcher(entry.text()).replaceAll("")))
+                .map(entry -> UnitLog.quote(ProgramOutput.message(entry.text())))
                 .distinct()
                 .limit(UnitLog.MAX_LINES)
                 .toList();

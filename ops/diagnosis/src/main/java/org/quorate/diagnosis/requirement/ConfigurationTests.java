@@ -24,6 +24,8 @@ record ConfigurationTests(Inspection inspection, String starter) {
     private static final Pattern NGINX_LISTEN = Pattern.compile(
             "(?:^|[;{}])\\s*listen\\s+(?:\\[([\\p{XDigit}:]+)]:|([\\d.]+):|\\*:)?(\\d{1,5})(?=[\\s;])(?![^;]*(?:udp|quic))");
 
+    private static final int POSTGRESQL_BLOCK_KIB = 8;
+
     /** MariaDB loads these plugins from a table, which the test does not read. */
     private static final String PLUGIN_OPTION =
             ".*'(server.audit|simple.password|cracklib|query.response|sql.error|spider|rocksdb|connect|s3|pam)[_=-].*";
@@ -174,7 +176,7 @@ record ConfigurationTests(Inspection inspection, String starter) {
                 Inspection.matches("(?:^|,)\\s*(\\w+)\\s*(?=,|$)", settings.apply("shared_preload_libraries"))) {
             inspection.require("the library", top + "/lib/" + library + ".so");
         }
-        inspection.memoryKib += 8 * Long.parseLong(settings.apply("shared_buffers"));
+        inspection.memoryKib += POSTGRESQL_BLOCK_KIB * Long.parseLong(settings.apply("shared_buffers"));
     }
 
     private boolean requireAccess(String role, String path, String user, char access) throws IOException {

@@ -18,6 +18,7 @@ import org.quorate.host.Mount;
 record GuestRequirements(Inspection inspection, String node, UnaryOperator<String> files, RrdFigures figures) {
     private static final String VOLUME = "(?:ide|sata|scsi|virtio|efidisk|tpmstate|mp)\\d+|rootfs|hookscript";
     private static final String LOCAL_TYPE = "dir|btrfs|lvm|lvmthin|zfspool";
+    private static final double FULL_FRACTION = 0.999;
 
     void inspect(String sid, String home) throws IOException {
         // The sections of snapshots and of pending changes follow.
@@ -97,7 +98,7 @@ record GuestRequirements(Inspection inspection, String node, UnaryOperator<Strin
             inspection.untested("pvestatd does not report the state of the storage " + id);
         } else if (use.isEmpty()) {
             inspection.problem("the storage " + id + " is not active");
-        } else if (isWritten && use.get() >= 0.999) {
+        } else if (isWritten && use.get() >= FULL_FRACTION) {
             inspection.problem("the storage " + id + " is full");
         } else if (isWritten
                 && !path.isEmpty()

@@ -25,7 +25,11 @@ final class InspectedMachine {
     static final String ROOT = "root";
     static final int MAX_PATHS = 3000;
 
+    /** The exit status of {@link #STAT} for a path that it must not enter. */
     private static final int AVOIDED = 3;
+
+    /** The exit status after SIGKILL. */
+    private static final int KILLED = 128 + 9;
 
     /** Unlike realpath, this follows links one at a time, and so can stop before it enters one of the mounts in $0. */
     private static final String STAT = """
@@ -44,8 +48,7 @@ final class InspectedMachine {
             printf '%s\\n' "${real:-/}"
             for test in d r w x; do [ -$test "$1" ] && printf $test; done
             echo
-            exec stat -f -c '%S %b %f %a %c %d' -- "$1"
-            """;
+            """ + "exec " + FileSystemSpace.COMMAND + "\"$1\"";
 
     /** Matches warnings, HAProxy's continuation lines, Apache's remark about its name, and nginx's summary. */
     private static final Pattern NO_ERROR =
@@ -58,24 +61,14 @@ final class InspectedMachine {
             String text = errors.lines()
                     .filter(NO_ERROR.asPredicate().negate())
                     .limit(2)
-                    .map(line -> line.replaceFirst("^\\d{4}[-/][-/\\d]+ +[\\d:.]+ (\\w+ (\\[\\d+] )?)?", "")
-                            .replaceFirst(" \\d+#\\d+:", "")
-                            .strip())
-                    .collect(Collectors.joining(" "));
+                    .map(ProgramOutput::message)
+.collect(Collectors.joining(" "));
             return text.isEmpty() ? "exit status " + status : text;
         }
     }
 
     /** A path with the name that its symbolic links lead to. */
     record Resolved(String target, PreflightFacts.PathState state) {}
-
-    /** A listening socket with the processes that have it. */
-    record Listener(PreflightFacts.Port port, List<String> pids) {}
-
-    private static final Pattern SOCKET =
-            Pattern.compile("(?m)^(tcp|udp) +\\S+ +\\d+ +\\d+ +\\[?([^\\s\\]%]+)\\S*:(\\d{1,5}) (.*)");
-    private static final Pattern HOLDER = Pattern.compile("\\(\"(.*?)\",pid=(\\d+)");
-    private static final int FIRST_EPHEMERAL_PORT = 32_768;
 
     private final ProgramRunner runner;
     private final List<Mount> mounts;
@@ -123,7 +116,7 @@ final class InspectedMachine {
 
     private Outcome execute(List<String> words, String input) throws IOException {
         Subprocess.ProcessResult result = runner.run(words, input.getBytes(UTF_8));
-        if (result.status() == 128 + 9 || result.errors().startsWith("setpriv: ")) {
+        if (result.status() == KILLED || result.errors().startsWith("setpriv: ")) {
             throw new IOException(result.errors().isEmpty() ? "a test was killed" : result.errors());
         }
         return new Outcome(result.status(), new String(result.output(), UTF_8), result.errors());
@@ -186,16 +179,7 @@ final class InspectedMachine {
                         mount.filter(Mount::isReadOnly).isPresent(),
                         outcome.status() == 0
                                 && !lines.getFirst().startsWith("/dev")
-                                && isFull(lines.getLast(), user.equals(ROOT))));
-    }
-
-    /** Some file systems count neither blocks nor inodes. */
-    private static boolean isFull(String figures, boolean mayUseReserve) {
-        double[] numbers =
-                Stream.of(figures.split(" ")).mapToDouble(Double::parseDouble).toArray();
-        double freeBlocks = numbers[mayUseReserve ? 2 : 3];
-        return (freeBlocks * numbers[0] < (1 << 20) && freeBlocks < numbers[1] / 2)
-                || (numbers[4] > 0 && numbers[5] == 0);
+                                && FileSystemSpace.isFull(lines.getLast(), user.equals(ROOT))));
     }
 
     /** Returns the listening sockets, without the UDP ports of clients. */
@@ -204,22 +188,6 @@ final class InspectedMachine {
         if (outcome.status() != 0) {
             throw new IOException("ss has failed: " + outcome.complaint());
         }
-        return SOCKET.matcher(outcome.output())
-                .results()
-                .map(InspectedMachine::listener)
-                .filter(each ->
-                        each.port().protocol().equals("tcp") || each.port().number() < FIRST_EPHEMERAL_PORT)
-                .toList();
-    }
-
-    private static Listener listener(MatchResult line) {
-        List<MatchResult> holders = HOLDER.matcher(line.group(4)).results().toList();
-        return new Listener(
-                new PreflightFacts.Port(
-                        line.group(1),
-                        line.group(2),
-                        Integer.parseInt(line.group(3)),
-                        holders.isEmpty() ? "" : holders.getFirst().group(1)),
-                holders.stream().map(holder -> holder.group(2)).toList());
+        return Listener.parse(outcome.output());
     }
 }

@@ -78,7 +78,7 @@ record OcfRequirements(Inspection inspection, Resource resource, String ocfRoot)
         if (!PROVIDES_NOTHING_ELSE.matcher(agent).matches()) {
             inspection.provided.addAll(Provisions.unknown());
         }
-        new UnitUsage(inspection).measure(List.of("quorate-ocf@" + ServiceIds.name(resource.sid()) + ".service"));
+        new UnitUsage(inspection).measure(List.of(ServiceIds.unitOf(resource.sid()).orElseThrow()));
     }
 
     private String parameter(String name, String otherwise) {

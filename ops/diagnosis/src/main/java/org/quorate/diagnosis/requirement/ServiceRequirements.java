@@ -144,7 +144,7 @@ public final class ServiceRequirements {
      */
     public List<PreflightFacts.Port> listeners() throws IOException {
         return machine.listeners().stream()
-                .map(InspectedMachine.Listener::port)
+                .map(Listener::port)
                 .distinct()
                 .sorted(Comparator.comparingInt(PreflightFacts.Port::number))
                 .limit(MAX_LISTENERS)

@@ -52,7 +52,7 @@ record UnitUsage(Inspection inspection) {
     private void notePorts(List<String> pids) throws IOException {
         inspection.machine.listeners().stream()
                 .filter(each ->
-                        !Collections.disjoint(each.pids(), pids) && !each.pids().contains("1"))
+                        !Collections.disjoint(each.pids(), pids) && !each.isOfSocketUnit())
                 .forEach(each -> inspection.ports.add(each.port()));
     }
 

@@ -268,4 +268,23 @@ class ServiceRequirementsTest {
         inspection.compare("root", "/etc");
         assertThat(inspection.result("ocf:app").untested()).hasSize(1);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "4096 100000 5000 0 9 9, false, true",
+        "4096 100000 5000 0 9 9, true, false",
+        "4096 100000 5000 5000 9 0, true, true",
+        "4096 256 100 100 9 9, false, false",
+        "4096 0 0 0 0 0, false, false"
+    })
+    void aFileSystemIsFullWithoutBlocksOrInodes(String figures, boolean isRoot, boolean isFull) {
+        assertThat(FileSystemSpace.isFull(figures, isRoot)).isEqualTo(isFull);
+    }
+
+    @Test
+    void aMappedAddressIsAnIpv4Address() {
+        assertThat(Listener.parse("tcp LISTEN 0 50 [::ffff:192.0.2.1]:80 *:* users:((\"java\",pid=7,fd=9))"))
+                .map(Listener::port)
+                .containsExactly(new PreflightFacts.Port("tcp", "192.0.2.1", 80, "java"));
+    }
 }

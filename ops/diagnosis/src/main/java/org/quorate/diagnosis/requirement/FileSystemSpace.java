@@ -1,0 +1,31 @@
+package org.quorate.diagnosis.requirement;
+
+import java.math.BigInteger;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.DiskFacts;
+
+/** Decides from the output of {@code stat} whether a service can still write to a file system. */
+public final class FileSystemSpace {
+    /** Prints the figures of the file system whose path is appended. */
+    public static final String COMMAND = "stat -f -c '%S %b %f %a %c %d' -- ";
+
+    private static final long FULL_BYTES = 1L << 20;
+
+    private FileSystemSpace() {}
+
+    /**
+     * Returns whether less than 1 MiB and less than 2 % are free, or no inode is.
+     *
+     * @param line the output of {@link #COMMAND}
+     * @param mayUseReserve whether the blocks that are reserved for root count as free
+     */
+    public static boolean isFull(String line, boolean mayUseReserve) {
+        // The figures are unsigned, and some file systems give the largest for "unlimited".
+        long[] figures = Stream.of(line.strip().split(" "))
+                .mapToLong(word -> new BigInteger(word).longValue())
+                .toArray();
+        long freeBytes = figures[0] * figures[mayUseReserve ? 2 : 3];
+        DiskFacts disk = new DiskFacts("", "", freeBytes, figures[0] * figures[1], false, -1, figures[5], figures[4], "");
+        return (disk.isLowOnSpace() && freeBytes < FULL_BYTES) || (disk.isLowOnInodes() && disk.freeInodes() == 0);
+    }
+}
