@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.fact;
 
+import java.util.Locale;
 import java.util.List;
 import java.util.Map;
 
@@ -59,7 +60,7 @@ public record PreflightFacts(
      * @param paths the paths that its definition names, which are compared with those on its present node
      * @param components the units and Docker images that it uses here, or would use
      * @param userIds the ids of the users who own its data on shared storage, by name
-     * @param ports the ports on which it listens, or is configured to
+     * @param ports the ports on which it listens, or is configured to; on a standby also those of its socket units
      * @param memoryKib the memory that it uses, or is configured to; 0 if that is not known
      * @param memoryLimitKib its {@code MemoryMax=}; 0 if it has none
      * @param startMs how long its start took, if it runs here; otherwise 0
@@ -103,6 +104,13 @@ public record PreflightFacts(
         /** Returns whether one machine cannot have both sockets. */
         public boolean conflictsWith(Port other) {
             return protocol.equals(other.protocol) && number == other.number && (covers(other) || other.covers(this));
+        }
+
+        /** Says that this socket has its port, as a clause. */
+        public String inUse() {
+            String holder = process.equals("systemd") ? "a socket unit of systemd" : process;
+            return protocol.toUpperCase(Locale.ROOT) + " port " + number + " is already in use"
+                    + (holder.isEmpty() ? "" : " by " + holder);
         }
 
         private boolean covers(Port other) {

@@ -44,8 +44,9 @@ record StandbyComparison(String homeName, PreflightFacts.Service home, Preflight
         });
         Stream.concat(home.ports().stream(), standby.ports().stream())
                 .flatMap(port -> listeners.stream().filter(port::conflictsWith))
-                .forEach(taken -> problems.add(taken.protocol().toUpperCase(Locale.ROOT) + " port " + taken.number()
-                        + " is already in use" + (taken.process().isEmpty() ? "" : " by " + taken.process())));
+                // The service inherits what its own socket unit has.
+                .filter(taken -> taken.process().isEmpty() || !standby.ports().contains(taken))
+                .forEach(taken -> problems.add(taken.inUse()));
         long limit = standby.memoryLimitKib();
         if (limit > 0 && limit < home.memoryKib() && limit != home.memoryLimitKib()) {
             problems.add(

@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.requirement;
 
+import org.quorate.diagnosis.fact.PreflightFacts;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ record ConfigurationTests(Inspection inspection, String starter) {
             "(?:^|[;{}])\\s*listen\\s+(?:\\[([\\p{XDigit}:]+)]:|([\\d.]+):|\\*:)?(\\d{1,5})(?=[\\s;])(?![^;]*(?:udp|quic))");
 
     private static final int POSTGRESQL_BLOCK_KIB = 8;
+    private static final String MARIADB_DEFAULTS = "--bind-address=* --port=3306 ";
 
     /** MariaDB loads these plugins from a table, which the test does not read. */
     private static final String PLUGIN_OPTION =
@@ -203,7 +205,7 @@ record ConfigurationTests(Inspection inspection, String starter) {
                 Stream.concat(Stream.of(program), defaults.stream()).toList();
         String user = inspection.requireUser("mysql");
         String options =
-                test("MariaDB", starter, command, List.of("--print-defaults")).orElse(null);
+                mariadbOptions(program, defaults).orElse(null);
         if (options == null) {
             return;
         }
@@ -234,5 +236,25 @@ record ConfigurationTests(Inspection inspection, String starter) {
         for (String bytes : Inspection.matches("(?m)^innodb-buffer-pool-size +(\\d{1,18})$", help.output())) {
             inspection.memoryKib += Long.parseLong(bytes) / 1024;
         }
+    }
+
+    /**
+     * Notes the port of MariaDB, which cannot be measured while the server fails to start.
+     *
+     * @param arguments the options that override those of the configuration
+     */
+    void noteMariadbPort(String program, List<String> defaults, String arguments) throws IOException {
+        mariadbOptions(program, defaults)
+                .map(configured -> MARIADB_DEFAULTS + configured + ' ' + arguments)
+                .filter(options -> !options.matches("(?s).*--skip.networking.*"))
+                .ifPresent(options -> inspection.ports.add(new PreflightFacts.Port(
+                        "tcp",
+                        Inspection.matches("(?s)\\A.*--bind.address[= ](\\S+)", options).getFirst(),
+                        Integer.parseInt(Inspection.matches("(?s)\\A.*(?:--port[= ]| -P ?)(\\d{1,5})", options).getFirst()),
+                        "")));
+    }
+
+    private Optional<String> mariadbOptions(String program, List<String> defaults) throws IOException {
+        return test("MariaDB", starter, Stream.concat(Stream.of(program), defaults.stream()).toList(), List.of("--print-defaults"));
     }
 }

@@ -8,6 +8,10 @@ record DockerRequirements(Inspection inspection) {
     private static final String COMPLETE_OPTION =
             "-[dit]+|-P|-\\w\\S+|--\\S+=\\S*|--(?:rm|init|detach|tty|interactive|privileged|read-only|publish-all|no-healthcheck|oom-kill-disable|sig-proxy)";
 
+    /** Searches the records of the data directory $0 for the text $1. */
+    private static final String SEARCH =
+            "grep -qsF -- \"$1\" \"$0\"/image/*/repositories.json \"$0\"/containers/*/config.v2.json";
+
     void inspect(String commands) throws IOException {
         for (String line : Inspection.matches("\\bdocker (?:container )?run( .*)", commands)) {
             for (String port : Inspection.matches(" (?:-p|--publish)[ =](\\d{1,5}):\\d+(?:/tcp)? ", line)) {
@@ -30,8 +34,13 @@ record DockerRequirements(Inspection inspection) {
     private void compare(String kind, String name) throws IOException {
         String what = "the Docker " + kind + ' ' + name;
         // A request on its socket would start the daemon.
-        if (inspection.machine.run("systemctl", "is-active", "docker.service").status() != 0) {
-            inspection.untested("docker.service is not active, so its " + kind + "s are not known");
+        if (!isActive("docker.service")) {
+            boolean startsOnDemand = inspection.components.contains("docker.service") || isActive("docker.socket");
+            if (startsOnDemand && isOnDisk(kind, name)) {
+                inspection.components.add(what);
+            } else {
+                inspection.untested("docker.service is not active, so its " + kind + "s are not known");
+            }
             return;
         }
         InspectedMachine.Outcome outcome =
@@ -41,5 +50,22 @@ record DockerRequirements(Inspection inspection) {
         } else if (!outcome.errors().matches("(?is).*(no such (image|container)|invalid reference).*")) {
             inspection.untested("Docker does not answer: " + outcome.complaint());
         }
+    }
+
+    private boolean isActive(String unit) throws IOException {
+        return inspection.machine.run("systemctl", "is-active", unit).status() == 0;
+    }
+
+    /** Docker does not document these files, and has other stores too, so only a match proves something. */
+    private boolean isOnDisk(String kind, String name) throws IOException {
+        String settings = inspection.machine.read("/etc/docker/daemon.json");
+        String directory = Inspection.matches("\"data-root\"\\s*:\\s*\"([^\"]+)", settings).stream()
+                .findFirst()
+                .orElse("/var/lib/docker");
+        String image = name.replaceFirst("^(docker\\.io/)?(library/)?", "") + (name.matches(".*:[^/]*") ? "" : ":latest");
+        String entry = kind.equals("image") ? '"' + image + "\":\"sha256:" : "\"Name\":\"/" + name + '"';
+        return !settings.contains("containerd-snapshotter")
+                && inspection.stat(InspectedMachine.ROOT, directory).isPresent()
+                && inspection.machine.run("sh", "-c", SEARCH, directory, entry).status() == 0;
     }
 }

@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.requirement;
 
+import org.quorate.diagnosis.fact.PreflightFacts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +67,7 @@ record OcfRequirements(Inspection inspection, Resource resource, String ocfRoot)
                 validate(agent, file);
             }
             knownNeeds(agent);
+            reportSocketUnits();
             for (String program : USUAL_PROGRAMS.getOrDefault(agent, List.of())) {
                 inspection.compare(InspectedMachine.ROOT, program);
             }
@@ -110,15 +112,7 @@ record OcfRequirements(Inspection inspection, Resource resource, String ocfRoot)
             case "heartbeat:anything" ->
                 inspection.require(
                         "the program", parameter("binfile", ""), inspection.requireUser(parameter("user", "")));
-            case "heartbeat:mysql" -> {
-                if (inspection.isExecutable("/usr/sbin/mariadbd")) {
-                    new ConfigurationTests(inspection, InspectedMachine.ROOT)
-                            .mariadb(
-                                    "/usr/sbin/mariadbd",
-                                    List.of("--defaults-file=" + parameter("config", "/etc/mysql/my.cnf")),
-                                    parameter("datadir", "/var/lib/mysql"));
-                }
-            }
+            case "heartbeat:mysql" -> mariadb();
             case "heartbeat:apache" -> {
                 if (parameter("configfile", "/etc/apache2/apache2.conf").equals("/etc/apache2/apache2.conf")
                         && inspection.isExecutable("/usr/sbin/apache2")) {
@@ -133,6 +127,25 @@ record OcfRequirements(Inspection inspection, Resource resource, String ocfRoot)
                 }
             }
             default -> {}
+        }
+    }
+
+    private void mariadb() throws IOException {
+        String program = "/usr/sbin/mariadbd";
+        if (inspection.isExecutable(program)) {
+            List<String> defaults = List.of("--defaults-file=" + parameter("config", "/etc/mysql/my.cnf"));
+            ConfigurationTests tests = new ConfigurationTests(inspection, InspectedMachine.ROOT);
+            tests.mariadb(program, defaults, parameter("datadir", "/var/lib/mysql"));
+            tests.noteMariadbPort(program, defaults, parameter("additional_parameters", ""));
+        }
+    }
+
+    /** An agent's program inherits no socket, so a socket unit is in its way even on the service's own node. */
+    private void reportSocketUnits() throws IOException {
+        for (PreflightFacts.Port port : inspection.ports) {
+            inspection.machine.listeners().stream()
+                    .filter(each -> each.isOfSocketUnit() && port.conflictsWith(each.port()))
+                    .forEach(each -> inspection.problem(each.port().inUse()));
         }
     }
 

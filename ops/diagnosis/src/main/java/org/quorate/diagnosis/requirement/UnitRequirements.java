@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.requirement;
 
+import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,6 +52,25 @@ record UnitRequirements(Inspection inspection, Set<String> managed) {
                 .forEach(unit -> inspection.components.add(unit.id()));
         inspectWithDependencies(members);
         new UnitUsage(inspection).measure(members);
+        if (!inspection.isHome) {
+            noteOwnSockets(family);
+        }
+    }
+
+    /** The socket unit may be stopped on the service's node, where the service then binds the same port itself. */
+    private void noteOwnSockets(UnitFamily family) throws IOException {
+        List<String> sockets = family.members().stream()
+                .flatMap(unit -> unit.properties().names("TriggeredBy").stream())
+                .filter(name -> name.endsWith(".socket"))
+                .toList();
+        for (UnitProperties socket : UnitProperties.query(inspection.machine.systemctl(), Systemctl.ANSWER_TIME, "Listen", sockets).values()) {
+            List<String> numbers = Inspection.matches(":(\\d+) \\(", String.join("\n", socket.all("Listen")));
+            inspection.machine.listeners().stream()
+                    .filter(Listener::isOfSocketUnit)
+                    .map(Listener::port)
+                    .filter(port -> numbers.contains(Integer.toString(port.number())))
+                    .forEach(inspection.ports::add);
+        }
     }
 
     /** Inspects units that a start would start, and those of their required units that are not active yet. */

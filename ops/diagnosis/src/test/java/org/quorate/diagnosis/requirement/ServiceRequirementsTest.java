@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.requirement;
 
+import java.util.HashSet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +24,7 @@ import org.quorate.ha.config.Section;
 import org.quorate.ha.placement.RrdFigures;
 import org.quorate.host.Subprocess;
 
-/** Inspects real files with the real programs. Only systemd and the files of /etc/pve are fakes. */
+/** Inspects real files with the real programs. systemd, the servers and the files of /etc/pve are fakes. */
 class ServiceRequirementsTest {
     @TempDir
     Path directory;
@@ -50,7 +51,20 @@ class ServiceRequirementsTest {
             "mapping/pci.cfg",
             "gpu\n\tmap id=1:2,node=a\n\nnic\n\tmap node=b,path=1\n"));
 
+    private final Set<String> activeUnits = new HashSet<>();
+
+    /** What faked commands print, by their last word. */
+    private final Map<String, String> outputs = new HashMap<>(
+            Map.of("-Hlntup", "tcp LISTEN 0 4096 *:3306 *:* users:((\"systemd\",pid=1,fd=40))"));
+
     private Subprocess.ProcessResult run(List<String> words, byte[] input) throws IOException {
+        String output = outputs.get(words.getLast());
+        if (output != null) {
+            return new Subprocess.ProcessResult(0, output.getBytes(UTF_8), "");
+        }
+        if (words.contains("is-active")) {
+            return new Subprocess.ProcessResult(activeUnits.contains(words.getLast()) ? 0 : 3, new byte[0], "");
+        }
         if (words.getLast().equals("/usr/sbin/haproxy")) {
             return new Subprocess.ProcessResult(0, "/usr/sbin/haproxy\nrx\n1 0 0 0 0 0".getBytes(UTF_8), "");
         }
@@ -286,5 +300,47 @@ class ServiceRequirementsTest {
         assertThat(Listener.parse("tcp LISTEN 0 50 [::ffff:192.0.2.1]:80 *:* users:((\"java\",pid=7,fd=9))"))
                 .map(Listener::port)
                 .containsExactly(new PreflightFacts.Port("tcp", "192.0.2.1", 80, "java"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--bind-address=127.0.0.1, true", "--port=3306 --port=3307, false", "--skip-networking, false"})
+    void aSocketUnitIsInTheWayOfAnAgentEvenOnItsOwnNode(String options, boolean conflicts) throws IOException {
+        script("resource.d/heartbeat/mysql", "#!/bin/sh\n");
+        outputs.put("/usr/sbin/mariadbd", "/usr/sbin/mariadbd\nrx\n1 0 0 0 0 0");
+        outputs.put("--print-defaults", options);
+        outputs.put("--skip-log-bin", "");
+        Inspection inspection = new Inspection(new InspectedMachine(this::run), true);
+        Resource resource = Resource.of(Section.of("ocf", "db").with("agent", "heartbeat:mysql"), null);
+        new OcfRequirements(inspection, resource, directory.toString()).inspect();
+        assertThat(inspection.result("ocf:db").problems())
+                .filteredOn("TCP port 3306 is already in use by a socket unit of systemd"::equals)
+                .hasSize(conflicts ? 1 : 0);
+    }
+
+    @Test
+    void aUnitHasThePortOfItsOwnSocketUnit() throws IOException {
+        units.put("app.socket", "Listen=/run/app.sock (Stream)\nListen=[::]:3306 (Stream)");
+        assertThat(unit("TriggeredBy=app.socket").ports()).containsExactly(new PreflightFacts.Port("tcp", "*", 3306, "systemd"));
+        assertThat(unit("TriggeredBy=other.socket").ports()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "docker.socket, run --rm app, true",
+        "docker.socket, run docker.io/library/app:latest, true",
+        "docker.socket, run app:2, false",
+        "docker.socket, start -a web, true",
+        "docker.socket, start -a we, false",
+        "none, run app, false"
+    })
+    void anIdleDockerIsJudgedByItsFiles(String active, String arguments, boolean isKnown) throws IOException {
+        script("image/vfs/repositories.json", "{\"Repositories\":{\"app\":{\"app:latest\":\"sha256:0f\"}}}");
+        script("containers/1e/config.v2.json", "{\"Name\":\"/web\"}");
+        outputs.put("/etc/docker/daemon.json", "{\"data-root\": \"" + directory + "\"}");
+        activeUnits.add(active);
+        Inspection inspection = new Inspection(new InspectedMachine(this::run), false);
+        new DockerRequirements(inspection).inspect("docker " + arguments);
+        assertThat(inspection.components).hasSize(isKnown ? 1 : 0);
+        assertThat(inspection.result("systemd:app.service").untested()).hasSize(isKnown ? 0 : 1);
     }
 }

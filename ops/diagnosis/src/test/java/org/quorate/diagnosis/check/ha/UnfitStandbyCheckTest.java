@@ -78,4 +78,13 @@ class UnfitStandbyCheckTest {
         FakeHaCluster.assertSilent(ready().set(2, INSPECTION + "problems", List.of("the port is taken"))
                 .all("/preflight/placements/0/barred", List.of("pvhp2")));
     }
+
+    @Test
+    void onlyTheSocketUnitOfAnotherServiceIsInTheWay() {
+        List<PreflightFacts.Port> socket = List.of(new PreflightFacts.Port("tcp", "*", 3306, "systemd"));
+        FakeClusterFacts cluster = ready().set(1, "/preflight/listeners", socket)
+                .set(3, INSPECTION + "ports", List.of(new PreflightFacts.Port("tcp", "127.0.0.1", 3306, "mariadbd")));
+        assertThat(evidence(cluster)).singleElement().asString().endsWith("by a socket unit of systemd");
+        FakeHaCluster.assertSilent(cluster.set(1, INSPECTION + "ports", socket));
+    }
 }
