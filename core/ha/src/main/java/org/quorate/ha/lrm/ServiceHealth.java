@@ -228,6 +228,11 @@ final class ServiceHealth {
         isJobDue = false;
         if (exitCode == JobResult.SUCCESS) {
             failures.endBackoff();
+            if (phase == Phase.RESTARTING) {
+                // The master has counted the service as running all along, and so records no start.
+                String sid = resource.sid();
+                env.event(HaEvent.Kind.SERVICE_STARTED, sid, env.node(), sid + " runs again on " + env.node() + ".");
+            }
             if (phase != Phase.RUNNING) {
                 enter(Phase.RUNNING);
             } else if (plan == Plan.VERIFY) {

@@ -1,5 +1,6 @@
 package org.quorate.ha.fake;
 
+import org.quorate.ha.spi.HaEvent;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,6 +47,7 @@ public final class FakeCluster {
     record Directory(String owner, long modificationTime, long renewedAtMillis) {}
 
     public final List<String> log = new ArrayList<>();
+    public final List<HaEvent> events = new ArrayList<>();
     public final SortedSet<String> doubleRuns = new TreeSet<>();
     public QuorumRelaxation relaxation = QuorumRelaxation.NONE;
 

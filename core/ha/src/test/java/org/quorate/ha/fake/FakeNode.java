@@ -386,6 +386,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
     @Override
     public void event(HaEvent event) {
+        cluster.events.add(event);
         info(event.text());
     }
 

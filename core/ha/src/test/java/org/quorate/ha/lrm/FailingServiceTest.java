@@ -1,5 +1,7 @@
 package org.quorate.ha.lrm;
 
+import org.quorate.ha.spi.HaEvent;
+import org.quorate.ha.spi.HaEvent.Kind;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -410,5 +412,42 @@ final class FailingServiceTest {
                     return !first.running.containsAll(guests.keySet());
                 }))
                 .isBetween(18, 45);
+    }
+
+    private List<Kind> eventsOnFirst(String sid) {
+        return cluster.events.stream()
+                .filter(event -> event.sid().equals(sid) && event.node().equals("n1"))
+                .map(HaEvent::kind)
+                .toList();
+    }
+
+    @Test
+    void theEndOfARestartAndTheLastFailureAreRecorded() {
+        start(LONE_UNIT);
+        cluster.events.clear();
+        crashTwice();
+        assertRunsAfter(20, UNIT, "n2");
+        assertThat(eventsOnFirst(UNIT))
+                .containsExactly(Kind.SERVICE_UNHEALTHY, Kind.SERVICE_STARTED, Kind.SERVICE_UNHEALTHY, Kind.SERVICE_GIVEN_UP);
+    }
+
+    @Test
+    void theRetriesOfAServiceThatIsGivenUpAreNotRecorded() {
+        start(LONE_UNIT + "\tmax_relocate 0\n");
+        first.unstartable.add(UNIT);
+        first.running.remove(UNIT);
+        cluster.run(120);
+        assertThat(first.starts).isGreaterThan(2);
+        assertThat(eventsOnFirst(UNIT)).containsOnlyOnce(Kind.SERVICE_GIVEN_UP).doesNotContain(Kind.ACTION_FAILED);
+    }
+
+    @Test
+    void theMasterRecordsThatANodeHasGivenAGuestUp() {
+        first.unstartable.add("vm:100");
+        cluster.add("vm:100", "n1");
+        assertRunsAfter(180, "vm:100", "n2");
+        assertThat(eventsOnFirst("vm:100"))
+                .containsSubsequence(Kind.ACTION_FAILED, Kind.SERVICE_GIVEN_UP)
+                .containsOnlyOnce(Kind.SERVICE_GIVEN_UP);
     }
 }

@@ -183,6 +183,11 @@ public record HaClusterState(
             return details == null ? List.of() : details.failures();
         }
 
+        /** Returns the failure that still counts on the node to which it is assigned. */
+        public Optional<HaServiceDetails.Failure> failureOnOwnNode() {
+            return failures().stream().filter(each -> each.node().equals(node) && each.count() > 0).findFirst();
+        }
+
         /** Returns the prerequisites that are known. */
         public List<String> after() {
             return details == null ? List.of() : details.after();

@@ -47,7 +47,7 @@ public record HaFacts(
         /** The guard lets the services run again. */
         public static final String RESUMED = HaHistoryEntry.RESUMED;
 
-        /** The master has learned that a service runs. */
+        /** The master has learned that a service runs, or its node has finished a restart. */
         public static final String SERVICE_STARTED = HaHistoryEntry.kindOf(HaEvent.Kind.SERVICE_STARTED);
 
         /** The master has begun to move a service. */

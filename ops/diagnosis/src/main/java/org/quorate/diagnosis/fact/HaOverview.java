@@ -166,6 +166,31 @@ public record HaOverview(ClusterFacts cluster, RespondingNode source, HaClusterS
         return Math.max(0, ageMs - delayMs);
     }
 
+    /**
+     * Returns whether a service has failed, and its restart on the same node has not succeeded yet. The master counts
+     * it as running meanwhile.
+     */
+    public boolean isRestarting(HaClusterState.Service service) {
+        HaServiceDetails details = service.details();
+        if (details == null || !service.running() || service.failureOnOwnNode().isEmpty()) {
+            return false;
+        }
+        long failedMs = ageOfLast(event -> event.kind().equals(HaFacts.Event.SERVICE_UNHEALTHY)
+                && event.isFailureOf(service.id(), service.node()));
+        // An LRM that is itself restarted meanwhile records no end.
+        return failedMs < 1000L * details.readySeconds() + HaClusterState.ABANDONED_MS
+                && failedMs < ageOfLast(event -> event.kind().equals(HaFacts.Event.SERVICE_STARTED)
+                        && event.service().equals(service.id()));
+    }
+
+    /** Returns whether the service that a line is about has been started since. */
+    public boolean isOutdated(HaLocalFacts.Complaint line) {
+        return ageOfLast(event -> event.kind().equals(HaFacts.Event.SERVICE_STARTED)
+                        && !event.service().isEmpty()
+                        && line.mentions(event.service()))
+                < line.ageMs();
+    }
+
     /** Returns whether a node's manager has been stopped or masked, so that there is no start to wait for. */
     public boolean isManagerStopped(String name) {
         return cluster.node(id(name)).stream()

@@ -56,12 +56,15 @@ public record HaServiceFailure(String node, long ageMs, int count, String cause,
     }
 
     /** Returns whether these failures keep the service down, or interrupt it again and again. */
-    public static boolean areOngoing(HaClusterState.Service service, List<HaServiceFailure> failures) {
+    public static boolean areOngoing(HaOverview ha, HaClusterState.Service service, List<HaServiceFailure> failures) {
         if (service.state().equals("error")) {
             return true;
         }
         if (failures.isEmpty() || !service.requested().equals("started")) {
             return false;
+        }
+        if (ha.isRestarting(service)) {
+            return true;
         }
         if (!service.running()) {
             return failures.stream().anyMatch(each -> each.ageMs < ONGOING_MS)
@@ -204,7 +207,7 @@ public record HaServiceFailure(String node, long ageMs, int count, String cause,
             return;
         }
         failures.forEach(each -> finding.explains(AffectedComponent.haStart(ha.id(each.node), service.id())));
-        if (areOngoing(service, failures)) {
+        if (areOngoing(ha, service, failures)) {
             finding.explains(AffectedComponent.haService(service.id()));
         }
         if (failures.getFirst().blamesDisk()) {

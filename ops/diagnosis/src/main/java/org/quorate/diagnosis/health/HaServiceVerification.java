@@ -172,6 +172,7 @@ public final class HaServiceVerification {
                 .distinct()
                 .flatMap(node -> ha.local(node).complaints().stream()
                         .filter(line -> line.mentions(service.id()) || (line.spanMs() > 0 && line.ageMs() < SLOW_MS))
+                        .filter(line -> !ha.isOutdated(line))
                         .limit(MAX_COMPLAINTS)
                         .map(line ->
                                 node + " logged " + TextFormatting.duration(line.ageMs()) + " ago: " + line.text()))

@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.preflight;
 
+import org.quorate.diagnosis.fact.NodeFacts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,12 +41,23 @@ final class EarlierFailures {
     }
 
     Optional<Obstacle> of(HaClusterState.Service service, String node) {
-        return logged(service, node)
+        Optional<String> logged = logged(service, node);
+        // The node records a failure, and any node that was the master may have recorded its end.
+        boolean isKnown = logged.isPresent() ? ha.hasAllEvents() : !lacksEvents(node);
+        return logged.filter(_ -> isKnown)
                 .or(() -> service.failures().stream()
                         .filter(failure -> failure.node().equals(node) && failure.givenUp() && failure.blocked())
                         .map(failure -> "it has just failed: " + failure.reason())
                         .findFirst())
-                .map(text -> Obstacle.on(node, Obstacle.Kind.EARLIER_FAILURE, text));
+                .map(text -> Obstacle.on(node, Obstacle.Kind.EARLIER_FAILURE, text))
+                .or(() -> isKnown ? Optional.empty() : Optional.of(new Obstacle(
+                        Obstacle.Kind.UNKNOWN, "", "HA events are missing, so earlier failures on " + node + " are not known")));
+    }
+
+    private boolean lacksEvents(String node) {
+        return ha.cluster().node(ha.id(node))
+                .filter(each -> each.facts().unknown().containsKey(NodeFacts.HA_HISTORY))
+                .isPresent();
     }
 
     private Optional<String> logged(HaClusterState.Service service, String node) {

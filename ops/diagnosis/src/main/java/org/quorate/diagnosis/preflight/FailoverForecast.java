@@ -128,6 +128,11 @@ final class FailoverForecast {
                 target.isEmpty()
                         ? List.of(noTarget(service, placement))
                         : obstaclesOn(target, service, arrivingKib.getOrDefault(target, 0L)));
+        // Whatever keeps it down on its own node may do so on the others too.
+        service.failureOnOwnNode()
+                .filter(_ -> !service.running() || ha.isRestarting(service))
+                .ifPresent(failure -> obstacles.add(Obstacle.on(
+                        service.node(), Obstacle.Kind.STATE, "it has not recovered from a failure: " + failure.reason())));
         List<Obstacle> elsewhere = new ArrayList<>();
         placement.allowed().stream()
                 .filter(node -> !node.equals(target)

@@ -16,7 +16,7 @@ public record Obstacle(Kind kind, String node, String text) {
         MANAGER,
         /** A watchdog or a fence device is missing or faulty. */
         FENCING,
-        /** The service is in a state from which it is not recovered. */
+        /** The service fails on its own node, or is in a state from which it is not recovered. */
         STATE,
         /** The manager would find no node. */
         PLACEMENT,

@@ -44,7 +44,7 @@ public final class ManagerComplaintCheck extends HealthCheck {
         for (RespondingNode node : exam.nodes()) {
             Set<Optional<Service>> reported = new HashSet<>();
             for (Complaint line : node.facts().haLocal().complaints()) {
-                if (line.ageMs() < CURRENT_MS && line.spanMs() >= LASTING_MS && !isOutdated(ha, line)) {
+                if (line.ageMs() < CURRENT_MS && line.spanMs() >= LASTING_MS && !ha.isOutdated(line)) {
                     Optional<Service> service = ha.state().services().stream()
                             .filter(each -> line.mentions(each.id())
                                     || node.facts()
@@ -85,13 +85,5 @@ public final class ManagerComplaintCheck extends HealthCheck {
                         CommandRisk.ONLY_READS,
                         new HaFixCommands(ha)
                                 .journal(node.name(), service.map(Service::id).orElse("")));
-    }
-
-    /** Returns whether the service that a line is about has been started since. */
-    private static boolean isOutdated(HaOverview ha, Complaint line) {
-        return ha.ageOfLast(event -> event.kind().equals(HaFacts.Event.SERVICE_STARTED)
-                        && !event.service().isEmpty()
-                        && line.mentions(event.service()))
-                < line.ageMs();
     }
 }

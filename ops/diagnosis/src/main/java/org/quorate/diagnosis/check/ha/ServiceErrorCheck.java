@@ -36,7 +36,7 @@ public final class ServiceErrorCheck extends HealthCheck {
     private static void examine(DoctorCheckContext exam, HaOverview ha) {
         for (Service service : ha.state().services()) {
             List<HaServiceFailure> failures = HaServiceFailure.all(ha, service);
-            if (HaServiceFailure.areOngoing(service, failures)) {
+            if (HaServiceFailure.areOngoing(ha, service, failures)) {
                 report(exam, ha, service, failures);
             }
         }
@@ -51,7 +51,7 @@ public final class ServiceErrorCheck extends HealthCheck {
                         failures.isEmpty()
                                 ? "HA has given up on " + service.id()
                                 : service.id()
-                                        + (service.running() ? " keeps failing " : " has failed ")
+                                        + (service.running() && !ha.isRestarting(service) ? " keeps failing " : " has failed ")
                                         + HaServiceFailure.summary(ha, failures))
                 .because(service.id() + " is in the state " + service.state() + " on " + ha.title(service.node()))
                 .because(HaServiceFailure.evidence(exam, ha, service, failures))

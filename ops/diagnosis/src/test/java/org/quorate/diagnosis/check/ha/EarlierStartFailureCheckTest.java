@@ -1,5 +1,8 @@
 package org.quorate.diagnosis.check.ha;
 
+import java.util.Map;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.preflight.Readiness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.diagnosis.check.ha.FakePreflight.WEB;
 import static org.quorate.diagnosis.check.ha.FakePreflight.ready;
@@ -38,5 +41,14 @@ class EarlierStartFailureCheckTest {
     void aLaterStartThereOrACleanupEndsIt() {
         FakeHaCluster.assertSilent(withMastersEvent(4, HaFacts.Event.SERVICE_STARTED, "pvhp2"));
         FakeHaCluster.assertSilent(withMastersEvent(4, HaFacts.Event.SERVICE_CLEANED_UP, ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "2"})
+    void withoutTheEventsOfTheMasterOrTheStandbyTheAnswerIsUnknown(int node) {
+        FakeClusterFacts cluster = withMastersEvent(4, HaFacts.Event.SERVICE_STARTED, "pvhp2")
+                .set(node, "/ha/events", List.of())
+                .set(node, "/unknown", Map.of(NodeFacts.HA_HISTORY, NodeFacts.LATE));
+        assertThat(FakePreflight.forecast(cluster).readiness()).isEqualTo(Readiness.UNKNOWN);
     }
 }

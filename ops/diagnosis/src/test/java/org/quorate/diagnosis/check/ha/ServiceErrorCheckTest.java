@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.ha;
 
+import org.quorate.diagnosis.preflight.Readiness;
+import org.quorate.diagnosis.fact.HaServiceDetails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.diagnosis.check.ha.FakeHaCluster.SERVICE;
 import static org.quorate.diagnosis.check.ha.FakeHaCluster.WEB;
@@ -93,5 +95,21 @@ class ServiceErrorCheckTest {
                         .first(new ServiceErrorCheck(), Severity.FAILURE)
                         .headline())
                 .endsWith("canceled");
+    }
+
+    @Test
+    void aRestartIsAFailureAndARiskUntilItHasSucceeded() {
+        HaFacts.Event failure = event(HaFacts.Event.SERVICE_UNHEALTHY, 40_000, WEB, "status 401");
+        FakeClusterFacts cluster = FakePreflight.ready()
+                .all(FakeHaCluster.STATE + "services", List.of(service(WEB, true)))
+                .all(SERVICE + "details/failures", List.of(new HaServiceDetails.Failure("pvhp3", 1, "status 401", false, false)))
+                .set(3, "/ha/events", List.of(failure));
+        assertThat(cluster.first(new ServiceErrorCheck(), Severity.FAILURE).headline())
+                .isEqualTo(WEB + " has failed on pvhp3 (node 3): status 401");
+        assertThat(FakePreflight.forecast(cluster).readiness()).isEqualTo(Readiness.AT_RISK);
+
+        cluster.set(3, "/ha/events", List.of(failure, event(HaFacts.Event.SERVICE_STARTED, 1000, WEB, "")));
+        cluster.first(new RecentServiceFailureCheck(), Severity.WARNING);
+        assertThat(FakePreflight.forecast(cluster).readiness()).isEqualTo(Readiness.READY);
     }
 }

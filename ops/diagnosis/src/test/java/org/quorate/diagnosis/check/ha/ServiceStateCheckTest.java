@@ -1,5 +1,8 @@
 package org.quorate.diagnosis.check.ha;
 
+import org.quorate.diagnosis.fact.HaFacts;
+import java.util.stream.IntStream;
+import org.quorate.diagnosis.fact.HaClusterState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.diagnosis.check.ha.FakeHaCluster.SERVICE;
 import static org.quorate.diagnosis.check.ha.FakeHaCluster.STATE;
@@ -76,5 +79,17 @@ class ServiceStateCheckTest {
                         .report()
                         .findings())
                 .isEmpty();
+    }
+
+    @Test
+    void whatWasLoggedBeforeTheLastStartIsNotQuoted() {
+        FakeClusterFacts cluster = with(service(WEB, false))
+                .set(1, "/ha/events", List.of(FakeHaCluster.event(HaFacts.Event.SERVICE_STARTED, 300_000, WEB, "")))
+                .set(3, "/ha/local/complaints", List.of(
+                        new HaLocalFacts.Complaint(WEB + " after", 200_000, 0),
+                        new HaLocalFacts.Complaint(WEB + " before", 400_000, 0)));
+        assertThat(cluster.first(new ServiceStateCheck(), Severity.FAILURE).evidence())
+                .anyMatch(line -> line.endsWith("after"))
+                .noneMatch(line -> line.endsWith("before"));
     }
 }
