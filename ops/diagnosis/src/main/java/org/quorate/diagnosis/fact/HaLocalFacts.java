@@ -20,6 +20,9 @@ public record HaLocalFacts(
         List<Complaint> complaints,
         boolean managerWasStarted,
         List<SuspectFirewallRule> leaseRules) {
+    /** A node examines this many units, addresses and OCF resources, beginning with those that are assigned to it. */
+    public static final int MAX_SERVICES = 100;
+
     public static final HaLocalFacts NONE = new HaLocalFacts(List.of(), List.of(), List.of(), false, List.of());
 
     /**

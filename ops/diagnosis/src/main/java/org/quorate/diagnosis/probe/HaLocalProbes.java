@@ -37,7 +37,6 @@ final class HaLocalProbes {
     private static final List<String> DAEMONS = Stream.concat(
                     Stream.of(SystemdUnitFacts.HA, SystemdUnitFacts.WATCHDOG_MUX), SystemdUnitFacts.PROXMOX_HA.stream())
             .toList();
-    private static final int MAX_SERVICES = 100;
     private static final int MAX_COMPLAINTS = 10;
     private static final long MAX_GAP_MS = 30_000;
 
@@ -114,7 +113,7 @@ final class HaLocalProbes {
                 .flatMap(each -> each.services().stream())
                 .filter(service -> ServiceIds.isHostService(service.id()))
                 .sorted(Comparator.comparing(service -> !service.node().equals(node)))
-                .limit(MAX_SERVICES)
+                .limit(HaLocalFacts.MAX_SERVICES)
                 .toList();
     }
 

@@ -1,5 +1,9 @@
 package org.quorate.diagnosis.check.ha;
 
+import java.util.List;
+import org.quorate.ha.ServiceIds;
+import org.quorate.diagnosis.fact.HaLocalFacts;
+import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.fact.HaClusterState.Service;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.finding.AffectedComponent;
@@ -32,6 +36,19 @@ public final class ServiceStateCheck extends HealthCheck {
     private static void examine(DoctorCheckContext exam, HaOverview ha) {
         for (Service service : ha.state().services()) {
             HaServiceVerification.deviation(ha, service).ifPresent(deviation -> report(exam, ha, service, deviation));
+        }
+        ha.state().nodes().forEach(node -> reportUnexamined(exam, ha, node.name()));
+    }
+
+    private static void reportUnexamined(DoctorCheckContext exam, HaOverview ha, String node) {
+        List<Service> rest = ha.state().services().stream()
+                .filter(service -> service.node().equals(node) && ServiceIds.isHostService(service.id()))
+                .skip(HaLocalFacts.MAX_SERVICES)
+                .toList();
+        if (!rest.isEmpty()) {
+            exam.report(Severity.NOTE, ha.id(node), ha.title(node) + " has not examined " + HaFixCommands.some(rest))
+                    .because("a node examines at most " + HaLocalFacts.MAX_SERVICES + " units, addresses and OCF resources")
+                    .suggestFix("Give these services a health check, or move them to other nodes.");
         }
     }
 

@@ -92,4 +92,15 @@ class ServiceStateCheckTest {
                 .anyMatch(line -> line.endsWith("after"))
                 .noneMatch(line -> line.endsWith("before"));
     }
+
+    @Test
+    void servicesBeyondTheLimitOfANodeAreNotCalledHealthy() {
+        FakeClusterFacts cluster = with(IntStream.rangeClosed(0, HaLocalFacts.MAX_SERVICES)
+                .mapToObj(number -> service("ocf:app" + number, true))
+                .toArray(HaClusterState.Service[]::new));
+        assertThat(cluster.first(new ServiceStateCheck(), Severity.NOTE).headline())
+                .isEqualTo("pvhp3 (node 3) has not examined ocf:app100");
+        assertThat(cluster.report().status()).isEqualTo(DoctorReport.Status.UNKNOWN);
+        assertSilent(cluster.all(SERVICE + "node", "pvhp1"));
+    }
 }
