@@ -60,6 +60,13 @@ public final class SecretRedactor {
     private static final Pattern KEY_LIKE =
             Pattern.compile("[A-Za-z0-9+=_]{32,}|(?<![\\w/.-])(?!/)(?=\\S*\\d)[A-Za-z0-9+/=]{40,}");
 
+    /** A service's error can quote its configuration, a query or a request. The first group of each pattern is kept. */
+    private static final List<Pattern> QUOTED_BY_SERVICES = List.of(
+            Pattern.compile("(?i)(pwd=|\\bidentified (?:by|with|via) |\\b(?:requirepass|masterauth|stats auth) )\\S.*"),
+            Pattern.compile("(\\b(?:STATEMENT|QUERY|DETAIL(?=: +(?:Key|Failing row|[Pp]arameters))): +)\\S.*"),
+            Pattern.compile("(\\w:)[^\\s:]{1,200}(?=@(?:tcp|unix)\\()"),
+            Pattern.compile("(\\?)[\\w.-]{1,64}=[^\\s\"']+"));
+
     private final List<String> known;
 
     /** @param known secrets whose values are known, and which are hidden wherever they appear */
@@ -79,6 +86,9 @@ public final class SecretRedactor {
     /** Returns a log line for the facts, which every local user can read. It hides more than {@link #redact(String)} does. */
     public static String redactForAnyUser(String line) {
         String rest = new SecretRedactor(List.of()).redact(line.strip());
+        for (Pattern pattern : QUOTED_BY_SERVICES) {
+            rest = pattern.matcher(rest).replaceAll("$1" + HIDDEN);
+        }
         return KEY_LIKE.matcher(LOOSELY_LABELLED.matcher(rest).replaceAll("$1" + HIDDEN))
                 .replaceAll(HIDDEN);
     }

@@ -136,7 +136,7 @@ final class HaFileSummary {
                 rule.positive(),
                 section.flag("strict", false),
                 section.get("disable").isPresent(),
-                shortened(section.get("comment").orElse("")),
+                UnitLog.quote(section.get("comment").orElse("")),
                 conflicts.getOrDefault(rule.id(), List.of()).stream()
                         .distinct()
                         .limit(MAX_REASONS)

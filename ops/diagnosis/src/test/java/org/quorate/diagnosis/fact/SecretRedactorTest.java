@@ -94,4 +94,18 @@ class SecretRedactorTest {
         String path = "cannot open '/var/lib/corosync/some/long/directory/of/node1/ringid_1'";
         assertThat(SecretRedactor.redactForAnyUser(path)).isEqualTo(path);
     }
+
+    @Test
+    void hidesWhatServicesQuoteFromAnyUser() {
+        assertThat("""
+                cannot connect with Server=db;Uid=app;Pwd=s3cret
+                error near CREATE USER app IDENTIFIED BY 's3cret'
+                >>> 'requirepass s3cret 1'
+                STATEMENT:  insert into cards values ('s3cret')
+                DETAIL:  Key (mail)=(s3cret) already exists.
+                cannot open app:s3cret@tcp(db:3306)/shop
+                "GET /reset?user=1&code=s3cret HTTP/1.1" 500
+                """.lines().map(SecretRedactor::redactForAnyUser))
+                .allSatisfy(line -> assertThat(line).doesNotContain("s3cret").contains("(hidden)"));
+    }
 }
