@@ -74,10 +74,11 @@ abstract class HaWorkloadTestBase extends HaLeaseTestBase {
         databases().forEach(name -> nodes().forEach(node -> setUp(node, "database_client " + name)));
         awaitAtHome();
         // Every step shows that these services can fail over, so any obstacle is a false alarm.
-        Deadline.seconds(90).await(
-                "a preflight without obstacles",
-                () -> one.run("ha-manager preflight").succeeded(),
-                () -> one.run("ha-manager preflight 2>&1").stdout());
+        Deadline.seconds(90)
+                .await(
+                        "a preflight without obstacles",
+                        () -> one.run("ha-manager preflight").succeeded(),
+                        () -> one.run("ha-manager preflight 2>&1").stdout());
     }
 
     /** Puts the scripts where the machines and {@link #setUp} find them. */

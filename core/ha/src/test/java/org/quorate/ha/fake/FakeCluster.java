@@ -1,6 +1,5 @@
 package org.quorate.ha.fake;
 
-import org.quorate.ha.spi.HaEvent;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,6 +22,7 @@ import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.lease.Roster;
+import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.LoadFigures;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;

@@ -1,7 +1,5 @@
 package org.quorate.ha.lrm;
 
-import org.quorate.ha.spi.HaEvent;
-import org.quorate.ha.spi.HaEvent.Kind;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.fake.FakeCluster;
 import org.quorate.ha.fake.FakeNode;
+import org.quorate.ha.spi.HaEvent;
+import org.quorate.ha.spi.HaEvent.Kind;
 import org.quorate.ha.spi.Load;
 import org.quorate.ha.spi.LoadFigures;
 import org.quorate.ha.status.FailureReport;
@@ -428,7 +428,8 @@ final class FailingServiceTest {
         crashTwice();
         assertRunsAfter(20, UNIT, "n2");
         assertThat(eventsOnFirst(UNIT))
-                .containsExactly(Kind.SERVICE_UNHEALTHY, Kind.SERVICE_STARTED, Kind.SERVICE_UNHEALTHY, Kind.SERVICE_GIVEN_UP);
+                .containsExactly(
+                        Kind.SERVICE_UNHEALTHY, Kind.SERVICE_STARTED, Kind.SERVICE_UNHEALTHY, Kind.SERVICE_GIVEN_UP);
     }
 
     @Test

@@ -185,7 +185,9 @@ public record HaClusterState(
 
         /** Returns the failure that still counts on the node to which it is assigned. */
         public Optional<HaServiceDetails.Failure> failureOnOwnNode() {
-            return failures().stream().filter(each -> each.node().equals(node) && each.count() > 0).findFirst();
+            return failures().stream()
+                    .filter(each -> each.node().equals(node) && each.count() > 0)
+                    .findFirst();
         }
 
         /** Returns the prerequisites that are known. */

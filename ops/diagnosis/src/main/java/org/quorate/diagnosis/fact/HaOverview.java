@@ -179,8 +179,9 @@ public record HaOverview(ClusterFacts cluster, RespondingNode source, HaClusterS
                 && event.isFailureOf(service.id(), service.node()));
         // An LRM that is itself restarted meanwhile records no end.
         return failedMs < 1000L * details.readySeconds() + HaClusterState.ABANDONED_MS
-                && failedMs < ageOfLast(event -> event.kind().equals(HaFacts.Event.SERVICE_STARTED)
-                        && event.service().equals(service.id()));
+                && failedMs
+                        < ageOfLast(event -> event.kind().equals(HaFacts.Event.SERVICE_STARTED)
+                                && event.service().equals(service.id()));
     }
 
     /** Returns whether the service that a line is about has been started since. */

@@ -1,6 +1,5 @@
 package org.quorate.diagnosis.preflight;
 
-import org.quorate.diagnosis.fact.NodeFacts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.HaServiceDetails;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.ha.ServiceIds;
@@ -50,12 +50,17 @@ final class EarlierFailures {
                         .map(failure -> "it has just failed: " + failure.reason())
                         .findFirst())
                 .map(text -> Obstacle.on(node, Obstacle.Kind.EARLIER_FAILURE, text))
-                .or(() -> isKnown ? Optional.empty() : Optional.of(new Obstacle(
-                        Obstacle.Kind.UNKNOWN, "", "HA events are missing, so earlier failures on " + node + " are not known")));
+                .or(() -> isKnown
+                        ? Optional.empty()
+                        : Optional.of(new Obstacle(
+                                Obstacle.Kind.UNKNOWN,
+                                "",
+                                "HA events are missing, so earlier failures on " + node + " are not known")));
     }
 
     private boolean lacksEvents(String node) {
-        return ha.cluster().node(ha.id(node))
+        return ha.cluster()
+                .node(ha.id(node))
                 .filter(each -> each.facts().unknown().containsKey(NodeFacts.HA_HISTORY))
                 .isPresent();
     }

@@ -132,7 +132,9 @@ final class FailoverForecast {
         service.failureOnOwnNode()
                 .filter(_ -> !service.running() || ha.isRestarting(service))
                 .ifPresent(failure -> obstacles.add(Obstacle.on(
-                        service.node(), Obstacle.Kind.STATE, "it has not recovered from a failure: " + failure.reason())));
+                        service.node(),
+                        Obstacle.Kind.STATE,
+                        "it has not recovered from a failure: " + failure.reason())));
         List<Obstacle> elsewhere = new ArrayList<>();
         placement.allowed().stream()
                 .filter(node -> !node.equals(target)

@@ -2,7 +2,6 @@ package org.quorate.diagnosis.preflight;
 
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -1,16 +1,14 @@
 package org.quorate.diagnosis.probe;
 
-import org.quorate.diagnosis.requirement.FileSystemSpace;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.quorate.diagnosis.fact.DiskFacts;
 import org.quorate.diagnosis.fact.HaLocalFacts.Impediment;
+import org.quorate.diagnosis.requirement.FileSystemSpace;
 import org.quorate.host.Mount;
 
 /** Finds the full file systems on which the main process of an HA service works or has files open. */
@@ -29,8 +27,7 @@ final class HaStorageProbe {
         }
         List<String> stuck = new ArrayList<>();
         List<Impediment> full = new ArrayList<>();
-        for (Map.Entry<String, List<String>> mount :
-                users.entrySet()) {
+        for (Map.Entry<String, List<String>> mount : users.entrySet()) {
             if (ProbeSubprocess.isStuckOn(mount.getKey())) {
                 stuck.add(mount.getKey());
             } else if (isFull(mount.getKey(), deadline)) {

@@ -1,9 +1,9 @@
 package org.quorate.diagnosis.probe;
 
-import org.quorate.diagnosis.requirement.ProgramOutput;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.diagnosis.requirement.ProgramOutput;
 
 /**
  * The journal of an HA service and of the units that it consists of or needs, oldest first. Unlike a {@link UnitLog},

@@ -1,6 +1,5 @@
 package org.quorate.diagnosis.requirement;
 
-import org.quorate.diagnosis.fact.PreflightFacts;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.PreflightFacts;
 
 /**
  * Has known programs test their own configuration. None of these calls writes a file or listens on a port, unlike the
@@ -204,8 +204,7 @@ record ConfigurationTests(Inspection inspection, String starter) {
         List<String> command =
                 Stream.concat(Stream.of(program), defaults.stream()).toList();
         String user = inspection.requireUser("mysql");
-        String options =
-                mariadbOptions(program, defaults).orElse(null);
+        String options = mariadbOptions(program, defaults).orElse(null);
         if (options == null) {
             return;
         }
@@ -249,12 +248,18 @@ record ConfigurationTests(Inspection inspection, String starter) {
                 .filter(options -> !options.matches("(?s).*--skip.networking.*"))
                 .ifPresent(options -> inspection.ports.add(new PreflightFacts.Port(
                         "tcp",
-                        Inspection.matches("(?s)\\A.*--bind.address[= ](\\S+)", options).getFirst(),
-                        Integer.parseInt(Inspection.matches("(?s)\\A.*(?:--port[= ]| -P ?)(\\d{1,5})", options).getFirst()),
+                        Inspection.matches("(?s)\\A.*--bind.address[= ](\\S+)", options)
+                                .getFirst(),
+                        Integer.parseInt(Inspection.matches("(?s)\\A.*(?:--port[= ]| -P ?)(\\d{1,5})", options)
+                                .getFirst()),
                         "")));
     }
 
     private Optional<String> mariadbOptions(String program, List<String> defaults) throws IOException {
-        return test("MariaDB", starter, Stream.concat(Stream.of(program), defaults.stream()).toList(), List.of("--print-defaults"));
+        return test(
+                "MariaDB",
+                starter,
+                Stream.concat(Stream.of(program), defaults.stream()).toList(),
+                List.of("--print-defaults"));
     }
 }

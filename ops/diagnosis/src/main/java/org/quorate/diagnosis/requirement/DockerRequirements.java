@@ -62,7 +62,8 @@ record DockerRequirements(Inspection inspection) {
         String directory = Inspection.matches("\"data-root\"\\s*:\\s*\"([^\"]+)", settings).stream()
                 .findFirst()
                 .orElse("/var/lib/docker");
-        String image = name.replaceFirst("^(docker\\.io/)?(library/)?", "") + (name.matches(".*:[^/]*") ? "" : ":latest");
+        String image =
+                name.replaceFirst("^(docker\\.io/)?(library/)?", "") + (name.matches(".*:[^/]*") ? "" : ":latest");
         String entry = kind.equals("image") ? '"' + image + "\":\"sha256:" : "\"Name\":\"/" + name + '"';
         return !settings.contains("containerd-snapshotter")
                 && inspection.stat(InspectedMachine.ROOT, directory).isPresent()

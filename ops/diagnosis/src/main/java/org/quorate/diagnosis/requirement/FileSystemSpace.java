@@ -25,7 +25,8 @@ public final class FileSystemSpace {
                 .mapToLong(word -> new BigInteger(word).longValue())
                 .toArray();
         long freeBytes = figures[0] * figures[mayUseReserve ? 2 : 3];
-        DiskFacts disk = new DiskFacts("", "", freeBytes, figures[0] * figures[1], false, -1, figures[5], figures[4], "");
+        DiskFacts disk =
+                new DiskFacts("", "", freeBytes, figures[0] * figures[1], false, -1, figures[5], figures[4], "");
         return (disk.isLowOnSpace() && freeBytes < FULL_BYTES) || (disk.isLowOnInodes() && disk.freeInodes() == 0);
     }
 }

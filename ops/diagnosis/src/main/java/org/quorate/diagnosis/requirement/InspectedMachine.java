@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -62,7 +61,7 @@ final class InspectedMachine {
                     .filter(NO_ERROR.asPredicate().negate())
                     .limit(2)
                     .map(ProgramOutput::message)
-.collect(Collectors.joining(" "));
+                    .collect(Collectors.joining(" "));
             return text.isEmpty() ? "exit status " + status : text;
         }
     }

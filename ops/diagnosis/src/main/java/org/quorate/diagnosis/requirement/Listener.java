@@ -8,8 +8,8 @@ import org.quorate.diagnosis.fact.PreflightFacts;
 /** A listening socket with the processes that have it. */
 record Listener(PreflightFacts.Port port, List<String> pids) {
     /** A JVM shows its IPv4 addresses with the prefix {@code ::ffff:}. */
-    private static final Pattern SOCKET = Pattern.compile(
-            "(?m)^(tcp|udp) +\\S+ +\\d+ +\\d+ +\\[?(?:::ffff:)?([^\\s\\]%]+)\\S*:(\\d{1,5}) (.*)");
+    private static final Pattern SOCKET =
+            Pattern.compile("(?m)^(tcp|udp) +\\S+ +\\d+ +\\d+ +\\[?(?:::ffff:)?([^\\s\\]%]+)\\S*:(\\d{1,5}) (.*)");
 
     private static final Pattern HOLDER = Pattern.compile("\\(\"(.*?)\",pid=(\\d+)");
     private static final int FIRST_EPHEMERAL_PORT = 32_768;

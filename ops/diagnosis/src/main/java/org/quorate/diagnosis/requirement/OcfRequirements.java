@@ -1,6 +1,5 @@
 package org.quorate.diagnosis.requirement;
 
-import org.quorate.diagnosis.fact.PreflightFacts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.base.IpAddress;
+import org.quorate.diagnosis.fact.PreflightFacts;
 import org.quorate.diagnosis.fact.SecretRedactor;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
@@ -80,7 +80,8 @@ record OcfRequirements(Inspection inspection, Resource resource, String ocfRoot)
         if (!PROVIDES_NOTHING_ELSE.matcher(agent).matches()) {
             inspection.provided.addAll(Provisions.unknown());
         }
-        new UnitUsage(inspection).measure(List.of(ServiceIds.unitOf(resource.sid()).orElseThrow()));
+        new UnitUsage(inspection)
+                .measure(List.of(ServiceIds.unitOf(resource.sid()).orElseThrow()));
     }
 
     private String parameter(String name, String otherwise) {

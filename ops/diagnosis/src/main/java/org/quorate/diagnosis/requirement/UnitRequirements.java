@@ -1,6 +1,5 @@
 package org.quorate.diagnosis.requirement;
 
-import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.host.systemd.Systemctl;
 import org.quorate.host.systemd.UnitDefinition;
 import org.quorate.host.systemd.UnitFamily;
 import org.quorate.host.systemd.UnitProperties;
@@ -63,7 +63,9 @@ record UnitRequirements(Inspection inspection, Set<String> managed) {
                 .flatMap(unit -> unit.properties().names("TriggeredBy").stream())
                 .filter(name -> name.endsWith(".socket"))
                 .toList();
-        for (UnitProperties socket : UnitProperties.query(inspection.machine.systemctl(), Systemctl.ANSWER_TIME, "Listen", sockets).values()) {
+        for (UnitProperties socket : UnitProperties.query(
+                        inspection.machine.systemctl(), Systemctl.ANSWER_TIME, "Listen", sockets)
+                .values()) {
             List<String> numbers = Inspection.matches(":(\\d+) \\(", String.join("\n", socket.all("Listen")));
             inspection.machine.listeners().stream()
                     .filter(Listener::isOfSocketUnit)

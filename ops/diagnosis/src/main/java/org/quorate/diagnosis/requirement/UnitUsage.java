@@ -51,8 +51,7 @@ record UnitUsage(Inspection inspection) {
     /** systemd has the socket of a socket unit on every node, and hands it to the service. */
     private void notePorts(List<String> pids) throws IOException {
         inspection.machine.listeners().stream()
-                .filter(each ->
-                        !Collections.disjoint(each.pids(), pids) && !each.isOfSocketUnit())
+                .filter(each -> !Collections.disjoint(each.pids(), pids) && !each.isOfSocketUnit())
                 .forEach(each -> inspection.ports.add(each.port()));
     }
 

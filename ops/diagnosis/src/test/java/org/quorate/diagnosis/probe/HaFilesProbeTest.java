@@ -246,7 +246,9 @@ class HaFilesProbeTest {
     @Test
     void rulesAndFailuresAreListedWithoutSecrets() throws IOException {
         write("ha/quorate-resources.cfg", "systemd: db.service\n\tcheck exec:login hunter2\n");
-        write("ha/rules.cfg", "node-affinity: home\n\tnodes a:2\n\tresources systemd:db.service\n\tstrict 1\n\tcomment pwd=hunter2\n");
+        write(
+                "ha/rules.cfg",
+                "node-affinity: home\n\tnodes a:2\n\tresources systemd:db.service\n\tstrict 1\n\tcomment pwd=hunter2\n");
         var failures =
                 new TreeMap<>(Map.of("systemd:db.service", new FailureReport(2, "bad password=hunter2", true, false)));
         var guard = new GuardReport(GuardState.ARMED, true, new TreeSet<>(), new TreeMap<>());

@@ -1,6 +1,5 @@
 package org.quorate.diagnosis.requirement;
 
-import java.util.HashSet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,8 +54,8 @@ class ServiceRequirementsTest {
     private final Set<String> activeUnits = new HashSet<>();
 
     /** What faked commands print, by their last word. */
-    private final Map<String, String> outputs = new HashMap<>(
-            Map.of("-Hlntup", "tcp LISTEN 0 4096 *:3306 *:* users:((\"systemd\",pid=1,fd=40))"));
+    private final Map<String, String> outputs =
+            new HashMap<>(Map.of("-Hlntup", "tcp LISTEN 0 4096 *:3306 *:* users:((\"systemd\",pid=1,fd=40))"));
 
     private Subprocess.ProcessResult run(List<String> words, byte[] input) throws IOException {
         String output = outputs.get(words.getLast());
@@ -320,7 +320,8 @@ class ServiceRequirementsTest {
     @Test
     void aUnitHasThePortOfItsOwnSocketUnit() throws IOException {
         units.put("app.socket", "Listen=/run/app.sock (Stream)\nListen=[::]:3306 (Stream)");
-        assertThat(unit("TriggeredBy=app.socket").ports()).containsExactly(new PreflightFacts.Port("tcp", "*", 3306, "systemd"));
+        assertThat(unit("TriggeredBy=app.socket").ports())
+                .containsExactly(new PreflightFacts.Port("tcp", "*", 3306, "systemd"));
         assertThat(unit("TriggeredBy=other.socket").ports()).isEmpty();
     }
 

@@ -1,11 +1,11 @@
 package org.quorate.ha.daemons.history;
 
-import org.quorate.ha.spi.HaEvent;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import org.quorate.ha.history.HaHistoryEntry;
+import org.quorate.ha.spi.HaEvent;
 
 /** Keeps an event that recurs in every round from pushing all others out of the file. */
 final class RepeatFilter {

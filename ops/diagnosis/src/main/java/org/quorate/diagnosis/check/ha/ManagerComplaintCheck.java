@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaClusterState.Service;
-import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.HaLocalFacts.Complaint;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.RespondingNode;

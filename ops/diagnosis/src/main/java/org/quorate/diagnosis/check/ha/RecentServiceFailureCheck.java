@@ -34,7 +34,8 @@ public final class RecentServiceFailureCheck extends HealthCheck {
     private static void examine(DoctorCheckContext exam, HaOverview ha) {
         ha.state().services().stream()
                 .map(service -> new Failed(service, HaServiceFailure.all(ha, service)))
-                .filter(each -> !each.failures.isEmpty() && !HaServiceFailure.areOngoing(ha, each.service, each.failures))
+                .filter(each ->
+                        !each.failures.isEmpty() && !HaServiceFailure.areOngoing(ha, each.service, each.failures))
                 .sorted(Comparator.comparingLong(
                         each -> each.failures.getFirst().ageMs()))
                 .forEach(each -> report(exam, ha, each.service, each.failures));

@@ -51,7 +51,9 @@ public final class ServiceErrorCheck extends HealthCheck {
                         failures.isEmpty()
                                 ? "HA has given up on " + service.id()
                                 : service.id()
-                                        + (service.running() && !ha.isRestarting(service) ? " keeps failing " : " has failed ")
+                                        + (service.running() && !ha.isRestarting(service)
+                                                ? " keeps failing "
+                                                : " has failed ")
                                         + HaServiceFailure.summary(ha, failures))
                 .because(service.id() + " is in the state " + service.state() + " on " + ha.title(service.node()))
                 .because(HaServiceFailure.evidence(exam, ha, service, failures))

@@ -1,10 +1,8 @@
 package org.quorate.diagnosis.check.ha;
 
 import java.util.List;
-import org.quorate.ha.ServiceIds;
-import org.quorate.diagnosis.fact.HaLocalFacts;
-import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.fact.HaClusterState.Service;
+import org.quorate.diagnosis.fact.HaLocalFacts;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.CommandRisk;
@@ -13,7 +11,9 @@ import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.health.HaServiceVerification;
+import org.quorate.ha.ServiceIds;
 
 /** Reports each service that fails its verification. */
 public final class ServiceStateCheck extends HealthCheck {
@@ -47,7 +47,8 @@ public final class ServiceStateCheck extends HealthCheck {
                 .toList();
         if (!rest.isEmpty()) {
             exam.report(Severity.NOTE, ha.id(node), ha.title(node) + " has not examined " + HaFixCommands.some(rest))
-                    .because("a node examines at most " + HaLocalFacts.MAX_SERVICES + " units, addresses and OCF resources")
+                    .because("a node examines at most " + HaLocalFacts.MAX_SERVICES
+                            + " units, addresses and OCF resources")
                     .suggestFix("Give these services a health check, or move them to other nodes.");
         }
     }

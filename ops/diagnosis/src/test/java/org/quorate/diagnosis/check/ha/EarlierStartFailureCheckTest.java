@@ -1,20 +1,20 @@
 package org.quorate.diagnosis.check.ha;
 
-import java.util.Map;
-import org.quorate.diagnosis.fact.NodeFacts;
-import org.quorate.diagnosis.preflight.Readiness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.diagnosis.check.ha.FakePreflight.WEB;
 import static org.quorate.diagnosis.check.ha.FakePreflight.ready;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.preflight.Readiness;
 
 class EarlierStartFailureCheckTest {
     private static List<HaFacts.Event> event(int daysAgo, String kind, String node) {

@@ -1,7 +1,5 @@
 package org.quorate.diagnosis.check.ha;
 
-import org.quorate.diagnosis.preflight.Readiness;
-import org.quorate.diagnosis.fact.HaServiceDetails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.diagnosis.check.ha.FakeHaCluster.SERVICE;
 import static org.quorate.diagnosis.check.ha.FakeHaCluster.WEB;
@@ -16,8 +14,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.HaServiceDetails;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.preflight.Readiness;
 
 class ServiceErrorCheckTest {
     @Test
@@ -102,7 +102,9 @@ class ServiceErrorCheckTest {
         HaFacts.Event failure = event(HaFacts.Event.SERVICE_UNHEALTHY, 40_000, WEB, "status 401");
         FakeClusterFacts cluster = FakePreflight.ready()
                 .all(FakeHaCluster.STATE + "services", List.of(service(WEB, true)))
-                .all(SERVICE + "details/failures", List.of(new HaServiceDetails.Failure("pvhp3", 1, "status 401", false, false)))
+                .all(
+                        SERVICE + "details/failures",
+                        List.of(new HaServiceDetails.Failure("pvhp3", 1, "status 401", false, false)))
                 .set(3, "/ha/events", List.of(failure));
         assertThat(cluster.first(new ServiceErrorCheck(), Severity.FAILURE).headline())
                 .isEqualTo(WEB + " has failed on pvhp3 (node 3): status 401");

@@ -1,8 +1,5 @@
 package org.quorate.diagnosis.check.ha;
 
-import org.quorate.diagnosis.fact.HaFacts;
-import java.util.stream.IntStream;
-import org.quorate.diagnosis.fact.HaClusterState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.diagnosis.check.ha.FakeHaCluster.SERVICE;
 import static org.quorate.diagnosis.check.ha.FakeHaCluster.STATE;
@@ -13,9 +10,12 @@ import static org.quorate.diagnosis.check.ha.FakeHaCluster.with;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.HaLocalFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.finding.Finding;
@@ -85,9 +85,12 @@ class ServiceStateCheckTest {
     void whatWasLoggedBeforeTheLastStartIsNotQuoted() {
         FakeClusterFacts cluster = with(service(WEB, false))
                 .set(1, "/ha/events", List.of(FakeHaCluster.event(HaFacts.Event.SERVICE_STARTED, 300_000, WEB, "")))
-                .set(3, "/ha/local/complaints", List.of(
-                        new HaLocalFacts.Complaint(WEB + " after", 200_000, 0),
-                        new HaLocalFacts.Complaint(WEB + " before", 400_000, 0)));
+                .set(
+                        3,
+                        "/ha/local/complaints",
+                        List.of(
+                                new HaLocalFacts.Complaint(WEB + " after", 200_000, 0),
+                                new HaLocalFacts.Complaint(WEB + " before", 400_000, 0)));
         assertThat(cluster.first(new ServiceStateCheck(), Severity.FAILURE).evidence())
                 .anyMatch(line -> line.endsWith("after"))
                 .noneMatch(line -> line.endsWith("before"));
