@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,14 +13,11 @@ import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.HaClock;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
-import org.quorate.ha.spi.LoadFigures;
 import org.quorate.ha.spi.Locks;
-import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.spi.Watchdog;
-import org.quorate.ha.status.QuorumRelaxation;
 
 /** The surroundings of a master in a forecast. Changes stay in memory, time does not pass, no node can be fenced, and nothing is logged. */
-final class ClusterCopy implements ClusterFileSystem, ClusterView, Locks, Watchdog, HaClock, HaLog {
+final class ClusterCopy implements ClusterFileSystem, Locks, Watchdog, HaClock, HaLog {
     private static final Pattern GUEST_FILE = Pattern.compile("nodes/([^/]+)/(qemu-server|lxc)/(\\d+)\\.conf");
 
     private final Function<String, Optional<String>> original;
@@ -31,8 +27,13 @@ final class ClusterCopy implements ClusterFileSystem, ClusterView, Locks, Watchd
 
     ClusterCopy(Function<String, Optional<String>> original, ClusterView view) {
         this.original = original;
-        this.view = view;
         homes = new HashMap<>(view.guestHomes());
+        this.view = new FixedClusterView(view.localNode(), view.members(), homes, view::loadFigures);
+    }
+
+    /** Returns the master's view, in which the guests follow the moves of the forecast. */
+    ClusterView view() {
+        return view;
     }
 
     void moveHome(String sid, String node) {
@@ -74,44 +75,6 @@ final class ClusterCopy implements ClusterFileSystem, ClusterView, Locks, Watchd
 
     @Override
     public void setModificationTime(String path, long seconds) {}
-
-    @Override
-    public String localNode() {
-        return view.localNode();
-    }
-
-    @Override
-    public void refresh() {}
-
-    @Override
-    public boolean isQuorate() {
-        return true;
-    }
-
-    @Override
-    public SortedMap<String, Boolean> members() {
-        return view.members();
-    }
-
-    @Override
-    public Map<String, String> guestHomes() {
-        return homes;
-    }
-
-    @Override
-    public VoteStatus votes() {
-        return new VoteStatus(1, 1, QuorumRelaxation.NONE);
-    }
-
-    @Override
-    public Optional<String> version(String node) {
-        return Optional.empty();
-    }
-
-    @Override
-    public LoadFigures loadFigures(String scheduler) {
-        return view.loadFigures(scheduler);
-    }
 
     @Override
     public Outcome take(String name) {

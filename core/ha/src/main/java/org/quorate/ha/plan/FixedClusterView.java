@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.quorate.ha.HaException;
 import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.LoadFigures;
 import org.quorate.ha.spi.VoteStatus;
+import org.quorate.ha.status.QuorumRelaxation;
 
 /**
- * The cluster as it was read at one moment. A forecast asks for neither the votes nor the versions.
+ * The cluster as it was read at one moment. A forecast assumes that it has all its votes, and knows no versions.
  *
  * @param loads supplies the figures for a scheduler
  */
@@ -41,7 +41,7 @@ public record FixedClusterView(
 
     @Override
     public VoteStatus votes() {
-        throw new HaException("a forecast does not query the votes");
+        return new VoteStatus(1, 1, QuorumRelaxation.NONE);
     }
 
     @Override

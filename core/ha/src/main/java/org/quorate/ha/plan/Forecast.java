@@ -136,9 +136,9 @@ public final class Forecast {
                             .orElse("")
                             .replaceAll("ha-auto-rebalance=(?i:1|on|yes|true)\\b", "ha-auto-rebalance=0"));
         }
-        PveStore store = new PveStore(copy, copy::guestHomes, copy, _ -> {});
+        PveStore store = new PveStore(copy, copy.view()::guestHomes, copy, _ -> {});
         DryRun master = new DryRun(
-                new HaEnvironment(HaPolicy.SAFE, copy, store, copy, copy, copy, copy, RandomSource.seeded(0)));
+                new HaEnvironment(HaPolicy.SAFE, copy.view(), store, copy, copy, copy, copy, RandomSource.seeded(0)));
         Set<String> silent = silentNodes(store, view);
         silent.forEach(node -> store.writeLrmStatus(node, SILENT));
         for (int round = 0; round < rounds; round++) {
