@@ -59,16 +59,19 @@ record HaAction(HaHost host, ParameterSchema parameters, Function<ValidatedParam
         Set<String> warnings = new LinkedHashSet<>();
         HaOperations.DryRun dryRun = new HaOperations(host, warnings::add).dryRun(change.request(), change.values());
         requireNotBlocked(change, dryRun.result());
-        HaSnapshot now = new HaOperations(host, _ -> {}).snapshot();
+        HaOperations queries = new HaOperations(host, _ -> {});
+        boolean hasQueuedCommands = queries.hasQueuedCommands();
+        HaSnapshot now = queries.snapshot();
         List<Forecast.Change> forecast = DryRunForecast.of(
                 host, new ForecastLoads(now.members().localNode(), host.files()), now, dryRun.changedFiles());
-        HaChangeReview review = new HaChangeReview(change, now, forecast);
+        HaChangeReview review = new HaChangeReview(change, now, forecast, hasQueuedCommands);
         review.requireEffective();
 
         List<String> effects = new ArrayList<>();
         forecast.forEach(each -> effects.add(each.sid() + ": " + DryRunForecast.words(each)));
         if (effects.isEmpty()) {
-            effects.add("No service would start, stop or move.");
+            effects.add("No service would start, stop or move"
+                    + (hasQueuedCommands ? ", except by earlier requests that still wait for the master." : "."));
         }
         effects.add(change.meaning());
         effects.addAll(warnings);

@@ -60,7 +60,7 @@ record HaChange(HaRequest request, Map<String, String> values, String arguments,
                         "crm-command node-maintenance enable " + node,
                         node + " takes no HA services, and keeps its votes. A virtual machine migrates live; any"
                                 + " other service stops before it starts on its new node.",
-                        "End the maintenance. The services then move back.")
+                        "End the maintenance. Its preview shows which services move back.")
                 : new HaChange(
                         HaRequest.DISABLE_MAINTENANCE,
                         given.matching("node"),

@@ -2,6 +2,7 @@ package org.quorate.agent.acts;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.HaClusterState;
@@ -13,8 +14,16 @@ import org.quorate.management.OperationException;
 import org.quorate.management.ha.HaRequest;
 import org.quorate.management.ha.HaSnapshot;
 
-/** Judges the forecast of a change that its dry run has accepted. */
-record HaChangeReview(HaChange change, HaSnapshot now, List<Forecast.Change> forecast) {
+/**
+ * Judges the forecast of a change that its dry run has accepted.
+ *
+ * @param hasQueuedCommands whether earlier commands wait for the master. Neither the status nor the forecast shows
+ *     their effects.
+ */
+record HaChangeReview(HaChange change, HaSnapshot now, List<Forecast.Change> forecast, boolean hasQueuedCommands) {
+    private static final String QUEUED =
+            "an earlier request still waits for the HA master; try again after its next round, usually within 10 s";
+
     /** Refuses a command that the master would drop or undo. Only its log would say so, after the page said "Done". */
     void requireEffective() throws OperationException {
         ManagerStatus status = now.status();
@@ -30,10 +39,15 @@ record HaChangeReview(HaChange change, HaSnapshot now, List<Forecast.Change> for
                         "the master would not move " + change.sid() + " to " + node + ", or would move it back at once;"
                                 + " see the rules, and 'quorate ha-manager explain " + change.sid() + "'");
             }
-            case ENABLE_MAINTENANCE -> requireArmedAndOnline();
-            case DISABLE_MAINTENANCE -> require(status.isMaintenanceRequested(node), node + " is not in maintenance");
-            case ARM -> require(status.disarm != null, "HA is already armed");
-            case DISARM -> require(status.disarm == null, "HA is already disarmed");
+            case ENABLE_MAINTENANCE -> {
+                requireArmedAndOnline();
+                require(!hasQueuedCommands || staying().isEmpty(), QUEUED);
+            }
+            // These may undo a queued command, which must also be possible while there is no master.
+            case DISABLE_MAINTENANCE ->
+                require(hasQueuedCommands || status.isMaintenanceRequested(node), node + " is not in maintenance");
+            case ARM -> require(hasQueuedCommands || status.disarm != null, "HA is already armed");
+            case DISARM -> require(hasQueuedCommands || status.disarm == null, "HA is already disarmed");
             default -> {}
         }
     }
@@ -47,9 +61,9 @@ record HaChangeReview(HaChange change, HaSnapshot now, List<Forecast.Change> for
                 node + " is not an online node of this cluster");
     }
 
-    private static void require(boolean condition, String refusal) throws OperationException {
+    private void require(boolean condition, String refusal) throws OperationException {
         if (!condition) {
-            throw new OperationException(refusal);
+            throw new OperationException(hasQueuedCommands ? QUEUED : refusal);
         }
     }
 
@@ -68,12 +82,9 @@ record HaChangeReview(HaChange change, HaSnapshot now, List<Forecast.Change> for
             risks.add("HA is disarmed, so this takes effect only when it is armed again.");
         }
         if (change.request() == HaRequest.ENABLE_MAINTENANCE) {
-            now.status().servicesOn(change.node()).forEach((sid, entry) -> {
-                if (entry.state == ServiceState.STARTED
-                        && moves().noneMatch(each -> each.sid().equals(sid))) {
-                    risks.add("No other node can take " + sid + ", so it stays on " + change.node() + '.');
-                }
-            });
+            for (String sid : staying()) {
+                risks.add("No other node can take " + sid + ", so it stays on " + change.node() + '.');
+            }
         }
         moves().forEach(move -> {
             FailureReport failure = now.lrm(move.toNode()).failures().get(move.sid());
@@ -82,6 +93,15 @@ record HaChangeReview(HaChange change, HaSnapshot now, List<Forecast.Change> for
             }
         });
         return risks.isEmpty() ? "" : String.join("\n", risks) + "\nContinue anyway?";
+    }
+
+    /** Returns the started services that the change does not move away from its node. */
+    private List<String> staying() {
+        return now.status().servicesOn(change.node()).entrySet().stream()
+                .filter(each -> each.getValue().state == ServiceState.STARTED)
+                .map(Map.Entry::getKey)
+                .filter(sid -> moves().noneMatch(move -> move.sid().equals(sid)))
+                .toList();
     }
 
     private Stream<Forecast.Change> moves() {

@@ -27,8 +27,13 @@ final class LocalHaState {
                 || facts.unit(SystemdUnitFacts.WATCHDOG_MUX)
                         .filter(SystemdUnitFacts::isActive)
                         .isPresent();
-        // The files are only asked for if the cluster has HA services.
-        if (HaUse.of(facts) == HaUse.UNKNOWN && (mayRun || facts.unknown().containsKey(NodeFacts.HA_FILES))) {
+        // Without the state of the mount, services that could move would look like those of a node without quorum.
+        boolean isUnknown = switch (HaUse.of(facts)) {
+            case USED -> facts.tree() == null;
+            case UNUSED -> false;
+            case UNKNOWN -> mayRun || facts.unknown().containsKey(NodeFacts.HA_FILES);
+        };
+        if (isUnknown) {
             throw new OperationException("it is unknown whether HA services run on " + name
                     + ", because the HA files could not be read; try again, or see 'quorate doctor'");
         }

@@ -52,7 +52,7 @@ final class MaintenanceAction implements DashboardAction {
         if (parameters.text("verb").equals("end")) {
             if (runs) {
                 ha.requireCanMoveBack();
-                return haMaintenance.plan(ofNode(facts, parameters));
+                return haMaintenance.plan(ofNode(facts.host(), parameters));
             }
             return new ActionPlan(
                     START,
@@ -70,15 +70,15 @@ final class MaintenanceAction implements DashboardAction {
         if (!ha.mustMoveAway()) {
             return stopping(facts, ha);
         }
-        ActionPlan move = haMaintenance.plan(ofNode(facts, parameters));
+        ActionPlan move = haMaintenance.plan(ofNode(facts.host(), parameters));
         List<String> effects = new ArrayList<>(move.effects());
         effects.add(
                 "corosync keeps running. To stop it too, begin the maintenance again when the services have moved.");
         return new ActionPlan(move.command(), effects, move.undo(), move.question());
     }
 
-    private ValidatedParameters ofNode(NodeFacts facts, ValidatedParameters given) throws OperationException {
-        return haMaintenance.parameters().check(Map.of("node", facts.host(), "verb", given.text("verb")));
+    private ValidatedParameters ofNode(String node, ValidatedParameters given) throws OperationException {
+        return haMaintenance.parameters().check(Map.of("node", node, "verb", given.text("verb")));
     }
 
     private static ActionPlan stopping(NodeFacts facts, LocalHaState ha) throws OperationException {
@@ -131,7 +131,9 @@ final class MaintenanceAction implements DashboardAction {
             LinuxManagedHost.INSTANCE.programs().must(plan.command().split(" "));
             operator.print(begins ? "corosync is stopped." : "corosync is started.");
         } else {
-            haMaintenance.run(plan, ofNode(own.get(), parameters), operator);
+            // The command ends with the node. On an overloaded machine, new facts would take long enough to outdate it.
+            String node = plan.command().substring(plan.command().lastIndexOf(' ') + 1);
+            haMaintenance.run(plan, ofNode(node, parameters), operator);
         }
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.ha.status.Disarm;
 import org.quorate.management.OperationException;
 import org.quorate.management.rolling.state.RollingFile;
@@ -102,6 +103,25 @@ class HaActionTest {
         assertThatThrownBy(() -> confirm(request, plan)).hasMessageContaining("nothing was done");
         assertThat(files.read("ha/crm_commands")).isEmpty();
         assertThat(clusterLog).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ha-maintenance node=n1 verb=begin", "ha-move sid=vm:100 node=n3"})
+    void aRepeatedRequestDoesNotClaimThatTheServiceCannotMove(String request) throws IOException {
+        confirm(request, send(request));
+        assertThatThrownBy(() -> send(request)).hasMessageStartingWith("an earlier request still waits");
+        assertThat(send("ha-move sid=ct:101 node=n3").toString()).contains("ct:101: move from n2 to n3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ha-disarm resource-mode=freeze    | ha-arm                          | arm-ha
+            ha-maintenance node=n1 verb=begin | ha-maintenance node=n1 verb=end | disable-node-maintenance n1
+            """)
+    void aRequestThatStillWaitsCanBeUndone(String request, String undo, String command) throws IOException {
+        confirm(request, send(request));
+        confirm(undo, send(undo));
+        assertThat(files.read("ha/crm_commands").orElseThrow().lines()).endsWith(command);
     }
 
     @Test

@@ -83,6 +83,7 @@ class MaintenanceActionTest {
                 facts -> facts.ha(null)
                         .tree(null)
                         .unknown(Map.of(NodeFacts.TREE, NodeFacts.LATE, NodeFacts.UNITS, NodeFacts.LATE)),
+                facts -> facts.tree(null).unknown(Map.of(NodeFacts.TREE, NodeFacts.LATE)),
                 facts -> facts.ring(null).unknown(Map.of(NodeFacts.PROGRAMS, NodeFacts.LATE)))) {
             gaps = gap;
             assertThatThrownBy(() -> plan("begin")).hasMessageStartingWith("it is unknown whether");
@@ -106,6 +107,17 @@ class MaintenanceActionTest {
         gaps = facts -> facts.ha(null);
         rolling = new RollingFacts("reboot", false, "n2", "check", 2, 3, "", NOW);
         assertThatThrownBy(() -> plan("begin")).hasMessageStartingWith("a rolling operation is under way");
+    }
+
+    @Test
+    void aConfirmedMoveWaitsForNoFurtherFacts() throws IOException {
+        MaintenanceAction maintenance = new MaintenanceAction(
+                () -> {
+                    throw new AssertionError("the facts were collected again");
+                },
+                HaAction.maintenance(files.host()));
+        maintenance.run(plan("begin"), maintenance.parameters().check(Map.of("verb", "begin")), _ -> {});
+        assertThat(files.read("ha/crm_commands")).contains("enable-node-maintenance n1\n");
     }
 
     private ActionPlan plan(String verb) throws IOException {
