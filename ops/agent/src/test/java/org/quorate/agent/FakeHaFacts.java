@@ -13,6 +13,7 @@ public final class FakeHaFacts {
     public long masterAgeMs = 5000;
     public String serviceState = "started";
     public int serviceNode = 1;
+    public int unlistedServices;
     public boolean firstIsInMaintenance;
     public String missingProofOfThird = "";
     public String disarm = "";
@@ -53,7 +54,7 @@ public final class FakeHaFacts {
                         disarm,
                         "",
                         List.of(node(1), node(2), node(3)),
-                        Map.of(serviceState, 1),
+                        Map.of(serviceState, 1 + unlistedServices),
                         1,
                         List.of(service),
                         List.of(),

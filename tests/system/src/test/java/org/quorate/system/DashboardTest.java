@@ -218,6 +218,19 @@ class DashboardTest {
     }
 
     @Test
+    void oldDataStaysStaleWhileANewConnectionWaitsForAnOverloadedNode() throws IOException {
+        show(new DashboardFactsFixture(3, true, "pve"));
+        servers.removeLast().close();
+        browser.await("#stream", "Not live");
+        JsonNode _ = browser.evaluate("""
+                void (window.fetch = async () => new Response(new ReadableStream({
+                  start: stream => stream.enqueue(new TextEncoder().encode(': waiting\\n\\n')),
+                })))""");
+        browser.await("#stream", "Waiting");
+        assertThat(browser.evaluate("document.body.dataset.stream").asText()).isEqualTo("lost");
+    }
+
+    @Test
     void withoutItsNodeThePageKnowsNothing() throws IOException {
         show(new DashboardFactsFixture(3, false, "pve"));
         servers.removeLast().close();

@@ -29,6 +29,7 @@ public final class DashboardHandler {
     static final int MOST_VIEWERS = 32;
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
+
     /** No update takes this long unless a node is overloaded. The page gives up a stream that is silent for 13 s. */
     private static final Duration KEEPALIVE = Duration.ofSeconds(8);
 
@@ -130,7 +131,6 @@ public final class DashboardHandler {
             } else {
                 stream(exchange);
             }
-
         } finally {
             viewers.computeIfPresent(client, (_, count) -> count == 1 ? null : count - 1);
         }

@@ -24,7 +24,8 @@ import org.quorate.diagnosis.preflight.Preflight;
  * @param node the node that collected the facts
  * @param nowMs the time by that node's clock, in ms since the epoch, like all times here
  * @param verdict the status as a sentence
- * @param ha {@code null} in a cluster without HA services, and if their state is unknown; so is {@code failover}
+ * @param ha {@code null} in a cluster without HA services, and if their state is unknown
+ * @param failover {@code null} in a cluster without HA services
  * @param incident the period to which the timeline zooms; {@code null} if there is none
  * @param story the timeline, newest first, like the log
  * @param expectedVotesWithheld why the page does not offer to change the expected votes; empty if it does

@@ -12,7 +12,9 @@ import org.quorate.diagnosis.fact.HaLeaseFacts;
 import org.quorate.diagnosis.fact.HaLocalFacts;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.HaRuleFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.health.HaServiceVerification;
 
 /**
@@ -20,12 +22,14 @@ import org.quorate.diagnosis.health.HaServiceVerification;
  *
  * @param summary sentences about the master and about fencing
  * @param unlisted the number of services that are not in {@code services}
+ * @param eventsComplete whether every node has reported its HA events
  * @param rules {@code null} if they are unknown
  */
 record HaPanel(
         List<Status> summary,
         List<ServiceRow> services,
         int unlisted,
+        boolean eventsComplete,
         List<NodeRow> nodes,
         @Nullable List<RuleRow> rules,
         boolean disarmed) {
@@ -82,6 +86,7 @@ record HaPanel(
                                 events.getOrDefault(service.id(), List.of())))
                         .toList(),
                 state.serviceCount() - state.services().size(),
+                MissingFacts.nodesWithout(ha.cluster(), NodeFacts.HA_HISTORY).isEmpty(),
                 state.nodes().stream()
                         .map(node -> new NodeRow(
                                 TextFormatting.printable(node.name()),
@@ -111,6 +116,7 @@ record HaPanel(
                                         .toList()))
                         .toList(),
                 unlisted,
+                eventsComplete,
                 nodes.stream()
                         .map(row -> new NodeRow(
                                 row.name, row.state.within(verdict), row.watchdog, row.services, row.maintenance))

@@ -41,7 +41,8 @@ final class LinksTile {
                     .linkedTo(isCutOff || cause == null ? aboutMembers : cause.id());
         }
         if (cause != null) {
-            return new TileContent(cause.level(), cause.headline(), "No link is down.").linkedTo(cause.id());
+            return new TileContent(cause.level(), cause.headline(), "No link is known to be down.")
+                    .linkedTo(cause.id());
         }
         List<State> states = links.stream()
                 .flatMap(link -> IntStream.range(0, names.size())

@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.HaUse;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.preflight.Preflight;
 import org.quorate.diagnosis.preflight.Readiness;
 
@@ -29,9 +31,9 @@ final class NextRiskTile {
         if (!ring.quorate()) {
             return new TileContent(
                     StatusLevel.FAILURE,
-                    facts.nodes().size() < facts.answers().size()
-                            ? "Quorum is already lost here"
-                            : "Quorum is already lost",
+                    MissingFacts.nodesWithout(facts, NodeFacts.RING).isEmpty()
+                            ? "Quorum is already lost"
+                            : "Quorum is already lost here",
                     spare < 0
                             ? "Regaining it needs " + TextFormatting.count(-spare, "more vote") + '.'
                             : votes.flags().contains("wait_for_all")

@@ -47,7 +47,11 @@ final class QuorumTile {
                     "Split brain",
                     "Quorum is also claimed by " + TileContent.some(rivals) + ". Both partitions can write.");
         }
-        return facts.own().facts().isQuorate()
+        // If this node's corosync has not answered, the membership of the others decides.
+        boolean isQuorateHere = facts.own().facts().isQuorate()
+                || (facts.own().facts().unknown().containsKey(NodeFacts.RING)
+                        && facts.isIn(facts.own().id()));
+        return isQuorateHere
                 ? new TileContent(StatusLevel.OK, "Yes", votes(ring))
                 : new TileContent(
                         StatusLevel.WARNING, "Yes, but not on " + facts.own().name(), "The others have " + votes(ring));

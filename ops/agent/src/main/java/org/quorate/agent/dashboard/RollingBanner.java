@@ -12,12 +12,13 @@ record RollingBanner(StatusLevel level, String headline, String reason, int done
     static RollingBanner of(RollingFacts rolling, long nowMs, Verdict verdict) {
         boolean advances = rolling.advancesAt(nowMs);
         String state = advances ? "in progress" : rolling.paused() ? "paused" : "overdue";
+        // A state file that cannot be read has no position.
+        String position = rolling.node().isEmpty() ? "" : " at " + rolling.position();
         return new RollingBanner(
                 advances ? StatusLevel.NOTE : verdict.limit(StatusLevel.WARNING),
-                TextFormatting.printable(
-                        "A rolling " + rolling.action() + " is " + state + " at " + rolling.position()),
+                TextFormatting.printable("A rolling " + rolling.action() + " is " + state + position),
                 TextFormatting.printable(rolling.reason()),
-                rolling.turn() - 1,
+                Math.max(0, rolling.turn() - 1),
                 rolling.turns());
     }
 }

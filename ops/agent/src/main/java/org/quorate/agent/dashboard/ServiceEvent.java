@@ -23,9 +23,9 @@ record ServiceEvent(long atMs, StatusLevel level, String node, String text) {
     static Map<String, List<ServiceEvent>> byService(ClusterFacts facts) {
         Map<String, List<ServiceEvent>> events = new HashMap<>();
         for (NodeQueryResult node : facts.answers()) {
-            NodeFacts told = node.facts();
-            if (told != null) {
-                told.haEvents()
+            NodeFacts reported = node.facts();
+            if (reported != null) {
+                reported.haEvents()
                         .reversed()
                         .forEach(event -> events.computeIfAbsent(event.service(), _ -> new ArrayList<>())
                                 .add(of(event, node)));

@@ -37,26 +37,34 @@ final class ServicesTile {
             return new TileContent(
                     StatusLevel.WARNING, "Not monitored", "HA is " + state.disarm() + ", and recovers no service.");
         }
-        List<HaClusterState.Service> open = state.services().stream()
+        List<HaClusterState.Service> deviating = state.services().stream()
                 .filter(each -> !each.isAsRequested() || level(ha, each).compareTo(StatusLevel.NOTE) > 0)
                 .sorted(Comparator.comparing(each -> level(ha, each), Comparator.reverseOrder()))
                 .toList();
         long running = state.states().getOrDefault("started", 0)
-                - open.stream().filter(each -> each.state().equals("started")).count();
-        boolean isSure = open.stream()
-                .noneMatch(each ->
-                        level(ha, each) == StatusLevel.UNKNOWN || each.state().equals("freeze"));
+                - deviating.stream()
+                        .filter(each -> each.state().equals("started"))
+                        .count();
+        // A frozen service is not monitored, and a virtual machine keeps running while it migrates.
+        boolean isSure = deviating.stream()
+                .noneMatch(each -> level(ha, each) == StatusLevel.UNKNOWN
+                        || List.of("freeze", "migrate").contains(each.state()));
         String share = running + " of " + state.serviceCount() + (isSure ? " running" : " known to run");
-        if (!open.isEmpty()) {
-            List<String> states = open.stream()
+        // A long list is cut, and may have lost the services of a node that has just failed.
+        boolean isCut = state.services().size() < state.serviceCount();
+        boolean hasSilentNode =
+                state.nodes().stream().anyMatch(node -> node.activeServices() > 0 && !HaPanel.reports(ha, node.name()));
+        if (!deviating.isEmpty()) {
+            List<String> states = deviating.stream()
                     .map(each ->
                             each.id() + " (" + HaPanel.serviceState(ha, each).text() + ')')
                     .toList();
             return new TileContent(
-                    level(ha, open.getFirst()), share, TextFormatting.printable(TileContent.some(states)));
+                    level(ha, deviating.getFirst()),
+                    isCut && hasSilentNode ? "Unknown" : share,
+                    TextFormatting.printable(TileContent.some(states)));
         }
-        // A long list is cut, and may have lost the services of a node that has just failed.
-        if (state.nodes().stream().anyMatch(node -> node.activeServices() > 0 && !HaPanel.reports(ha, node.name()))) {
+        if (hasSilentNode) {
             return new TileContent(StatusLevel.UNKNOWN, "Unknown", "A node with services does not report.");
         }
         long idle = state.serviceCount() - running;

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.history.ClusterTimeline;
 import org.quorate.diagnosis.preflight.Preflight;
 
@@ -64,6 +65,10 @@ record SummaryTiles(
                         "",
                         last.lastAtMs(),
                         ""))
-                .orElse(new TileContent(StatusLevel.NOTE, "Nothing", "The timeline has only routine events."));
+                .orElse(
+                        MissingFacts.nodesWithout(facts, NodeFacts.HISTORY).isEmpty()
+                                ? new TileContent(StatusLevel.NOTE, "Nothing", "The timeline has only routine events.")
+                                : new TileContent(
+                                        StatusLevel.UNKNOWN, "Nothing known", "Some event logs could not be read."));
     }
 }

@@ -93,10 +93,11 @@ function showUnknown(state, word, why = '') {
     showAnswer(id, {level: 'unknown', headline: 'Unknown', detail: view ? `Last seen: ${view.answers[id].headline}` : ''}));
 }
 
-// Findings stay readable between slow updates, but an old "all is well" must not look current.
+// Findings stay readable between slow updates, but neither an old "all is well" nor the data from before a lost
+// connection must look current.
 function showWaiting() {
   const why = 'A node is slow to answer; it may be overloaded.';
-  if (view && view.status !== 'ok') {
+  if (document.body.dataset.stream === 'live' && view.status !== 'ok') {
     setState('live', 'Waiting', `${why} The data below is from ${clock(receivedMs, Date.now())}.`);
   } else {
     showUnknown('lost', 'Waiting', why);

@@ -37,7 +37,7 @@ export function ha({ha: panel, failover, nowMs}) {
       panel.disarmed ? button('arming', 'Arm HA', 'Arm HA', 'ha-arm') : button('arming', 'Disarm HA', 'Disarm HA', 'ha-disarm', {}, DISARM_MODES)),
     html('h3', {}, 'Services'),
     html('div', {},
-      html('ol', {class: 'services'}, panel.services.map(service => serviceRow(service, targets(service, panel, failover), nowMs))),
+      html('ol', {class: 'services'}, panel.services.map(service => serviceRow(service, targets(service, panel, failover), panel, nowMs))),
       panel.unlisted > 0 && hint(`${panel.unlisted} more services are not listed. `, html('code', {}, 'quorate ha-manager status'), ' shows all.')),
     html('h3', {}, 'Nodes and failover'),
     html('div', {class: 'nodes'}, panel.nodes.map(node => nodeCard(node, failover?.losses.find(loss => loss.node === node.name)))),
@@ -54,7 +54,7 @@ function targets(service, panel, failover) {
     [name, `${name} (${state.text})`, doubts.filter(({node}) => node === name).map(({text}) => text).join('; ')]);
 }
 
-const serviceRow = (service, options, nowMs) => html('li', {'data-key': service.id, 'data-service': service.id},
+const serviceRow = (service, options, {eventsComplete}, nowMs) => html('li', {'data-key': service.id, 'data-service': service.id},
   html('b', {}, service.id),
   html('span', {class: 'state'}, marked(service.state),
     service.requested !== service.state.text && html('small', {}, `requested: ${service.requested}`)),
@@ -62,7 +62,8 @@ const serviceRow = (service, options, nowMs) => html('li', {'data-key': service.
   html('div', {class: 'buttons'}, serviceButtons(service, options)),
   html('ul', {class: 'failures'}, service.failures.map(text => html('li', {}, text))),
   html('details', {class: 'past'}, html('summary', {'aria-label': `Events of ${service.id}`}, 'Events'),
-    service.events.length === 0 ? hint('The nodes that have answered report no recent event.') :
+    !eventsComplete && hint('The events of some nodes could not be read.'),
+    service.events.length === 0 ? eventsComplete && hint('No node reports a recent event.') :
       html('ol', {class: 'story'}, service.events.map(event => html('li', {}, mark(event.level),
         html('time', {}, clock(event.atMs, nowMs), html('small', {}, ago(event.atMs, nowMs))),
         html('span', {}, event.text, ' ', html('small', {}, `Logged by ${event.node}.`)))))));

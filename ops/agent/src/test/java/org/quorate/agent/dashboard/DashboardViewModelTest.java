@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.DoctorReport.Status;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
+import org.quorate.diagnosis.fact.RollingFacts;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
@@ -43,6 +44,13 @@ class DashboardViewModelTest {
         assertThat(page.verdict()).isEqualTo("1 failure.");
         assertThat(page.findings().getFirst().headline()).isEqualTo("n2: /etc/pve is mounted, but pmxcfs has exited");
         assertThat(page(Status.WARNING, finding(Severity.WARNING, 2)).verdict()).isEqualTo("1 failure and 1 warning.");
+    }
+
+    @Test
+    void aRollingOperationWithADamagedFileHasNoPosition() {
+        RollingFacts damaged = new RollingFacts("operation", true, "", "", 0, 0, "damaged", 0);
+        assertThat(RollingBanner.of(damaged, 0, new Verdict(StatusLevel.WARNING, List.of(), List.of())))
+                .isEqualTo(new RollingBanner(StatusLevel.WARNING, "A rolling operation is paused", "damaged", 0, 0));
     }
 
     @Test

@@ -83,8 +83,7 @@ class HaPanelTest {
     }
 
     private SummaryTiles tiles() {
-        // Even if the doctor finds nothing, for example because a warning was acknowledged, the tiles must not
-        // reassure.
+        // The tiles must not reassure even if the doctor finds nothing, as after an acknowledged warning.
         DoctorReport well = new DoctorReport(DoctorReport.Status.WELL, List.of(), List.of(), List.of());
         return DashboardViewModel.of(cluster.facts(), well, List.of()).answers();
     }
@@ -101,12 +100,16 @@ class HaPanelTest {
         assertThat(servicesTile()).isEqualTo("OK The service is running | ");
         ha.serviceState = "error";
         assertThat(servicesTile()).isEqualTo("FAILURE 0 of 1 running | systemd:web.service (error)");
+        ha.serviceState = "migrate";
+        assertThat(servicesTile()).contains("0 of 1 known to run");
         ha.serviceState = "started";
         ha.serviceNode = 3;
         cluster.cutOff.add(3L);
         assertThat(servicesTile()).isEqualTo("UNKNOWN 0 of 1 known to run | systemd:web.service (last seen started)");
+        ha.unlistedServices = 9;
+        assertThat(servicesTile()).isEqualTo("UNKNOWN Unknown | systemd:web.service (last seen started)");
         ha.masterAgeMs = 7_200_000;
-        assertThat(servicesTile()).startsWith("UNKNOWN Unknown");
+        assertThat(servicesTile()).startsWith("UNKNOWN Unknown | No HA master");
     }
 
     @Test
@@ -154,6 +157,13 @@ class HaPanelTest {
                 .hasSize(20)
                 .extracting(event -> event.node() + ' ' + event.text())
                 .startsWith("n1 event 28", "n2 event 28", "n3 event 28", "n1 event 26");
+    }
+
+    @Test
+    void eventsThatCouldNotBeReadAreNotAbsent() {
+        assertThat(panel().eventsComplete()).isTrue();
+        cluster.unknown.put(NodeFacts.HA_HISTORY, NodeFacts.LATE);
+        assertThat(panel().eventsComplete()).isFalse();
     }
 
     @Test

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
@@ -89,6 +92,32 @@ class SummaryTilesTest {
                 .isEqualTo("FAILURE No, not here | 1 of 3 votes; quorum needs 2. No data from n2 and n3.");
         assertThat(text(answers(fixture).next()))
                 .isEqualTo("FAILURE Quorum is already lost here | Regaining it needs 1 more vote.");
+    }
+
+    @Test
+    void aLateAnswerOfCorosyncIsNoLossOfQuorum() {
+        DashboardClusterFixture fixture = new DashboardClusterFixture(3);
+        RespondingNode late = new RespondingNode(1, "n1", NodeFacts.unknown("n1", 0, NodeFacts.STARVED));
+        fixture.silent.add(1L);
+        assertThat(text(QuorumTile.answer(new ClusterFacts(late, fixture.facts().answers(), null))))
+                .startsWith("OK Yes |");
+
+        fixture.silent.clear();
+        fixture.withoutEngine.addAll(List.of(2L, 3L));
+        assertThat(answers(fixture).next().headline()).isEqualTo("Quorum is already lost");
+        fixture.unknown.put(NodeFacts.RING, NodeFacts.STARVED);
+        assertThat(answers(fixture).next().headline()).isEqualTo("Quorum is already lost here");
+    }
+
+    @Test
+    void nothingHasChangedOnlyIfEveryEventLogSaysSo() {
+        DashboardClusterFixture fixture = new DashboardClusterFixture(3);
+        var routine = List.of(new ClusterTimeline.Entry(0, Severity.NOTE, List.of(), "Routine.", false));
+        Supplier<String> changed = () -> text(
+                DashboardViewModel.of(fixture.facts(), WELL, routine).answers().changed());
+        assertThat(changed.get()).startsWith("NOTE Nothing |");
+        fixture.silent.add(3L);
+        assertThat(changed.get()).startsWith("UNKNOWN Nothing known |");
     }
 
     @Test
