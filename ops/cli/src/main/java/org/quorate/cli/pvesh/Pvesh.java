@@ -1,5 +1,9 @@
 package org.quorate.cli.pvesh;
 
+import java.util.Set;
+import java.util.HashSet;
+import org.quorate.management.ParameterFormat;
+import org.quorate.management.api.RequestDeclaration;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -107,7 +111,7 @@ public final class Pvesh {
             throw new OperationException("the output format must be text, json or json-pretty, not '" + format + "'");
         }
         boolean hasHeader =
-                Objects.requireNonNullElse(parameters.remove("noheader"), "0").equals("0");
+                Objects.requireNonNullElse(parameters.remove("noheader"), "0").matches("(?i)0|no|off|false");
         parameters.remove("noborder");
         JsonNode data = api.answer(method, path, parameters);
         switch (format) {
@@ -117,8 +121,9 @@ public final class Pvesh {
         }
     }
 
-    /** Returns the options, and adds the other words to {@code plain}. An option without a value is a flag. */
-    private static Map<String, String> parse(List<String> line, List<String> plain) {
+    /** Returns the options, and adds the other words to {@code plain}. */
+    private static Map<String, String> parse(List<String> line, List<String> plain) throws OperationException {
+        Set<String> flags = flags();
         Map<String, String> options = new HashMap<>();
         Deque<String> open = new ArrayDeque<>(line);
         while (!open.isEmpty()) {
@@ -130,13 +135,32 @@ public final class Pvesh {
             String[] parts = word.replaceFirst("--?", "").split("=", 2);
             // Scripts abbreviate this option, usually as --output.
             String name = !parts[0].isEmpty() && FORMAT.startsWith(parts[0]) ? FORMAT : parts[0];
-            boolean hasValue = !open.isEmpty()
-                    && !open.element().startsWith("-")
-                    && (!List.of("noborder", "noheader").contains(name)
-                            || open.element().matches("[01]"));
-            options.put(name, parts.length == 2 ? parts[1] : hasValue ? open.remove() : "1");
+            if (parts.length == 2) {
+                options.put(name, parts[1]);
+            } else if (flags.contains(name)) {
+                boolean hasValue = !open.isEmpty() && ParameterFormat.FLAG.validate(name, open.element()) == null;
+                options.put(name, hasValue ? open.remove() : "1");
+            } else if (open.isEmpty() || open.element().startsWith("-")) {
+                throw new OperationException("the option --" + name + " is unknown or lacks its value; write --" + name
+                        + "=VALUE if the value begins with a dash");
+            } else {
+                options.put(name, open.remove());
+            }
         }
         return options;
+    }
+
+    /** Returns the flags of all requests, because the path is known only once the options have been parsed. */
+    private static Set<String> flags() {
+        Set<String> flags = new HashSet<>(List.of("noborder", "noheader"));
+        for (RequestDeclaration request : new ClusterApi(LinuxManagedHost.INSTANCE, _ -> {}).requests()) {
+            request.schema().formats().forEach((name, format) -> {
+                if (format.equals(ParameterFormat.FLAG)) {
+                    flags.add(name);
+                }
+            });
+        }
+        return flags;
     }
 
     private static List<List<String>> rows(JsonNode data, boolean hasHeader) {

@@ -46,6 +46,9 @@ class PveshTest {
     @CsvSource({
         "create /cluster/ha/resources --sid vm:100, POST /cluster/ha/resources {sid=vm:100}",
         "set /cluster/ha/resources/vm:100 --state stopped, PUT /cluster/ha/resources/vm:100 {state=stopped}",
+        "delete --purge /cluster/ha/resources/100, DELETE /cluster/ha/resources/100 {purge=1}",
+        "delete /cluster/ha/resources/100 --purge no, DELETE /cluster/ha/resources/100 {purge=no}",
+        "set /cluster/ha/resources/100 --comment=-x, PUT /cluster/ha/resources/100 {comment=-x}",
         "delete quorate/ha/nodes/a/maintenance, DELETE /quorate/ha/nodes/a/maintenance {}"
     })
     void itChangesHa(String line, String request) {
@@ -62,6 +65,8 @@ class PveshTest {
     @ParameterizedTest
     @CsvSource({
         "delete /cluster/config/nodes/a, use pvecm",
+        "create /quorate/ha/shutdown --timeout, lacks its value",
+        "set /quorate/ha/fence-devices/a --password --delay 5, --password=VALUE",
         "get, and one path",
         "ls /, and one path",
         "get / --output yaml, not 'yaml'"
