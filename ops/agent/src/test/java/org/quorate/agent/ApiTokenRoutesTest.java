@@ -158,6 +158,7 @@ class ApiTokenRoutesTest {
                 "PUT /cluster/ha/resources/systemd:x.service?check=+exec:id",
                 "PUT /cluster/ha/resources/systemd:x.service?disabled-on=n2",
                 "PUT /cluster/ha/resources/systemd:x.service?storage-is-fenced=1",
+                "PUT /cluster/ha/resources/systemd:x.service?on-isolation=freeze",
                 "PUT /quorate/ha/options?lease-in-vms=1"
             })
     void theRoleNeitherChoosesCommandsNorVouchesForFencing(String request) throws IOException {
