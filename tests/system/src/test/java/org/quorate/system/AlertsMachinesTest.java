@@ -18,6 +18,9 @@ import org.junit.jupiter.api.Test;
 class AlertsMachinesTest extends HaLeaseTestBase {
     private static final String SERVICE = "systemd:" + UNITS.getFirst();
 
+    /** A finding is cleared a minute after the next examination, which can itself be a minute away. */
+    private static final Duration ALERT_LIMIT = Duration.ofMinutes(3);
+
     @Override
     Path image() {
         ExternalCommand.Outcome made =
@@ -38,6 +41,8 @@ class AlertsMachinesTest extends HaLeaseTestBase {
         addAndTestTargets();
         awaitStarted(List.of(SERVICE), List.of(one));
         one.await(HaTestService.isLeased(one));
+        // Both partitions would deliver an alert that waits at the cut, such as a warning about this host's load.
+        one.await("list=$(quorate alerts list) && ! echo \"$list\" | grep waiting");
 
         // The first node is the sender, and has the service.
         one.unplug();
@@ -94,7 +99,7 @@ class AlertsMachinesTest extends HaLeaseTestBase {
 
     private void awaitAlert(String target, String pattern) {
         Instant began = Instant.now();
-        Deadline.slowlyPolled(Duration.ofSeconds(100))
+        Deadline.slowlyPolled(ALERT_LIMIT)
                 .await(
                         pattern + " at the " + target,
                         () -> three.run("grep '" + pattern + "' /srv/shared/" + target)

@@ -18,6 +18,9 @@ public record AlertFormat(String cluster) {
     /** With up to four bytes for each character, a line stays within the 76 columns of RFC 2047. */
     private static final Pattern ENCODED_WORD = Pattern.compile(".{1,9}");
 
+    /** An escaped byte and a soft line break that begin in this column still fit into the 76 of RFC 2045. */
+    private static final int MAX_BODY_COLUMN = 73;
+
     /** The beginnings of mentions and disguised links in chat services, which a space turns into text. */
     private static final Pattern CHAT_MARKUP = Pattern.compile("<(?=\\S)|(?<!\\w)@(?=\\w)|](?=\\()");
 
@@ -86,7 +89,7 @@ public record AlertFormat(String cluster) {
     private static String quotedPrintable(String text) {
         StringBuilder body = new StringBuilder();
         for (byte each : text.getBytes(UTF_8)) {
-            if (each != '\n' && body.length() - body.lastIndexOf("\n") > 73) {
+            if (each != '\n' && body.length() - body.lastIndexOf("\n") > MAX_BODY_COLUMN) {
                 body.append("=\n");
             }
             body.append(each < 0 || each == '=' ? "=%02X".formatted(each) : Character.toString(each));

@@ -29,6 +29,9 @@ public final class AlertNode {
     private static final long EXAMINE_EVERY_MS = 60_000;
     private static final long EXAMINATION_LIMIT_MS = 120_000;
 
+    /** The time for which a node leaves the examinations to others after its own has failed. */
+    private static final long UNFIT_MS = 300_000;
+
     /** The time for which a peer that does not answer may merely be slow, so that nobody delivers in its place. */
     private static final long GRACE_MS = 15_000;
 
@@ -64,7 +67,10 @@ public final class AlertNode {
     private Set<String> listed = Set.of();
     private List<String> asked = List.of();
     private boolean hasAskedAll;
+
+    /** The ids of the alerts that waited when the round began, which its requests have thus copied to the peers. */
     private Set<String> shared = Set.of();
+
     private long roundBeganMs;
 
     private boolean isExamining;
@@ -103,12 +109,14 @@ public final class AlertNode {
         targets.forEach(target ->
                 senders.computeIfAbsent(target, _ -> new TargetSender(name, target, ledger, env.monotonicMs())));
         roundBeganMs = env.monotonicMs();
+        // All peers hear of the last delivery at once, because one that is cut off before that would repeat it.
+        boolean wasWaiting = !shared.isEmpty();
         shared = waitingIds();
         listed = Set.copyOf(peers);
         List<String> examiners = peers.stream()
                 .filter(peer -> answers.containsKey(peer) && answers.get(peer).isExamining())
                 .toList();
-        hasAskedAll = isExamining || examiners.isEmpty() || !shared.isEmpty();
+        hasAskedAll = isExamining || examiners.isEmpty() || wasWaiting || !shared.isEmpty();
         asked = hasAskedAll ? List.copyOf(peers) : examiners;
         Map<String, AlertStatus> requests = new TreeMap<>();
         asked.forEach(peer -> requests.put(peer, statusFor(answers.get(peer))));
@@ -143,7 +151,7 @@ public final class AlertNode {
         }
         boolean isSettled = silentSinceMs.values().stream().allMatch(since -> nowMs - since >= GRACE_MS);
         if (log != null) {
-            events.update(log, additionTimes().min().orElse(Long.MAX_VALUE), env.wallMs());
+            events.update(log, additionTimes().min().orElse(Long.MAX_VALUE), env.wallMs(), answeringNodes());
         }
         trim();
         if (isSettled) {
@@ -167,7 +175,7 @@ public final class AlertNode {
         // A removed node still has the key. It would raise again whatever the cluster clears.
         if (request != null
                 && !listed.contains(request.node())
-                && answers.values().stream().noneMatch(peer -> peer.node().equals(request.node()))) {
+                && !answeringNodes().contains(request.node())) {
             return Optional.empty();
         }
         if (request != null && request.ledger() != null) {
@@ -190,7 +198,7 @@ public final class AlertNode {
                 && !isExaminationUrgent
                 && answers.values().stream().anyMatch(AlertStatus::canExamine);
         if (hasDoctorFailed || isBlind) {
-            unfitUntilMs = env.monotonicMs() + 5 * EXAMINE_EVERY_MS;
+            unfitUntilMs = env.monotonicMs() + UNFIT_MS;
             findings.interrupt();
         }
         isDoctorRunning = false;
@@ -257,19 +265,14 @@ public final class AlertNode {
     private void reportBrokenDoctor() {
         String id =
                 Alert.idOf(Alert.UNMONITORED + Duration.ofMillis(env.wallMs()).toDays());
-        enqueue(
-                id,
-                new Alert(
-                        id,
-                        Alert.UNMONITORED,
-                        Alert.WARNING,
-                        env.wallMs(),
-                        name,
-                        "",
-                        "",
-                        "No node could examine the cluster, so findings may not be sent.",
-                        List.of("Run 'quorate doctor' and 'journalctl -u quorate-api'."),
-                        List.of()));
+        enqueue(id, warning(id, Alert.UNMONITORED,
+                "No node could examine the cluster, so findings may not be sent.",
+                "Run 'quorate doctor' and 'journalctl -u quorate-api'."));
+    }
+
+    /** Returns an alert about alerting itself. */
+    private Alert warning(String id, String kind, String summary, String advice) {
+        return new Alert(id, kind, Alert.WARNING, env.wallMs(), name, "", "", summary, List.of(advice), List.of());
     }
 
     private boolean canExamine() {
@@ -286,6 +289,11 @@ public final class AlertNode {
                 senders.values().stream().map(TargetSender::status).toList(),
                 digest,
                 needsLedger ? ledger.snapshot() : null);
+    }
+
+    /** Returns the names that the peers give themselves, which differ from the node list during a rename. */
+    private Set<String> answeringNodes() {
+        return answers.values().stream().map(AlertStatus::node).collect(Collectors.toSet());
     }
 
     private Set<String> waitingIds() {
@@ -320,18 +328,9 @@ public final class AlertNode {
         if (ledger.entries().stream().noneMatch(entry -> entry.subject().equals(subject))) {
             enqueue(
                     subject,
-                    new Alert(
-                            Alert.idOf(subject + lost.id()),
-                            Alert.OVERFLOW,
-                            Alert.WARNING,
-                            env.wallMs(),
-                            name,
-                            "",
-                            "",
-                            "Alerts were dropped that may not have reached the target '" + target + "'.",
-                            List.of("The queue keeps the last " + AlertLedger.MAX_ENTRIES
-                                    + ". Run 'quorate doctor' and 'quorate history'."),
-                            List.of()));
+warning(Alert.idOf(subject + lost.id()), Alert.OVERFLOW,
+"Alerts were dropped that may not have reached the target '" + target + "'.",
+"The queue keeps the last " + AlertLedger.MAX_ENTRIES + ". Run 'quorate doctor' and 'quorate history'."));
         }
     }
 }

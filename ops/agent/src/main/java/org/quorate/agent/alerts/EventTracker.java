@@ -1,5 +1,6 @@
 package org.quorate.agent.alerts;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,10 @@ import org.quorate.diagnosis.fact.HaFacts;
 
 /** Turns the HA events of this node into alerts. */
 final class EventTracker {
-    private static final long MAX_AGE_MS = 24 * 3_600_000;
+    private static final long MAX_AGE_MS = Duration.ofDays(1).toMillis();
+
+    /** With a name appended, this marks in the ledger that a node has reported its events under that name. */
+    private static final String REPORTER = "node ";
 
     /** The kind of the alert for each kind of event that causes one. */
     private static final Map<String, String> KINDS = Map.of(
@@ -37,26 +41,49 @@ final class EventTracker {
         this.queue = queue;
     }
 
-    /** Raises one alert for the new events of each kind, because a node may fail with hundreds of guests. */
-    void update(List<HaFacts.Event> log, long notBeforeMs, long wallMs) {
+    /**
+     * Raises one alert for the new events of each kind, because a node may fail with hundreds of guests.
+     *
+     * @param otherNodes the names that are known to belong to other machines
+     */
+    void update(List<HaFacts.Event> log, long notBeforeMs, long wallMs, Set<String> otherNodes) {
         List<HaFacts.Event> relevant =
                 log.stream().filter(event -> KINDS.containsKey(event.kind())).toList();
-        if (!hasRead && !ledger.isClosed(node)) {
-            // Times decide only when a node first takes part, because its clock can be wrong after a reset. The mark
-            // comes first, so that the ledger forgets it before any of the events.
-            ledger.close(node);
-            relevant.stream()
-                    .filter(event ->
-                            event.atMs() < Math.max(notBeforeMs, wallMs - MAX_AGE_MS) || ledger.isClosed(idOf(event)))
-                    .forEach(event -> ledger.close(idOf(event)));
+        if (!hasRead) {
+            skipOldEvents(relevant, Math.max(notBeforeMs, wallMs - MAX_AGE_MS));
+            skipEventsOfFormerNames(relevant, otherNodes);
+            hasRead = true;
         }
-        hasRead = true;
         relevant.stream()
                 .filter(event -> !previous.contains(event) && !ledger.isClosed(idOf(event)))
                 .collect(Collectors.groupingBy(
                         event -> KINDS.get(event.kind()), LinkedHashMap::new, Collectors.toList()))
                 .forEach(this::raise);
         previous = Set.copyOf(log);
+    }
+
+    /** Times decide only when a node first takes part, because its clock can be wrong after a reset. */
+    private void skipOldEvents(List<HaFacts.Event> events, long beforeMs) {
+        if (!ledger.isClosed(REPORTER + node)) {
+            // The mark comes first, so that the ledger forgets it before any of the events.
+            ledger.close(REPORTER + node);
+            events.stream()
+                    .filter(event -> event.atMs() < beforeMs || ledger.isClosed(idOf(event)))
+                    .forEach(event -> ledger.close(idOf(event)));
+        }
+    }
+
+    /** A renamed node keeps its log. Only the name tells the events of two nodes apart, so the ids must include it. */
+    private void skipEventsOfFormerNames(List<HaFacts.Event> events, Set<String> otherNodes) {
+        List<String> names = ledger.snapshot().closed().keySet().stream()
+                .filter(id -> id.startsWith(REPORTER))
+                .map(id -> id.substring(REPORTER.length()))
+                .filter(name -> !otherNodes.contains(name))
+                .toList();
+        events.stream()
+                .filter(event -> !ledger.isClosed(idOf(event))
+                        && names.stream().anyMatch(name -> ledger.isClosed(idOf(name, event))))
+                .forEach(event -> ledger.close(idOf(event)));
     }
 
     private void raise(String kind, List<HaFacts.Event> events) {
@@ -83,6 +110,10 @@ final class EventTracker {
     }
 
     private String idOf(HaFacts.Event event) {
-        return Alert.idOf(node + ' ' + event.atMs() + ' ' + event.kind() + ' ' + event.text());
+        return idOf(node, event);
+    }
+
+    private static String idOf(String reporter, HaFacts.Event event) {
+        return Alert.idOf(reporter + ' ' + event.atMs() + ' ' + event.kind() + ' ' + event.text());
     }
 }

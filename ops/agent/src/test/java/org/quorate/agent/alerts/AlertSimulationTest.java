@@ -147,6 +147,34 @@ class AlertSimulationTest {
     }
 
     @Test
+    void aRenamedNodeRepeatsNoEventAndLosesNone() {
+        first.recover("web");
+        assertSent("failover web");
+        first.recover("db");
+        for (String name : List.of("renamed", "n1")) {
+            first.name = name;
+            first.boot();
+            assertSent("failover web", "failover db");
+        }
+    }
+
+    @Test
+    void aNodeThatIsCutOffSoonAfterADeliveryDoesNotRepeatIt() {
+        // The second node becomes the sender, while the first one examines.
+        cluster.targets.remove(PAGER);
+        first.hangingTargets.add(MAIL);
+        first.recover("web");
+        assertSent("failover web");
+        first.recover("db");
+        for (int second = 0; second < 60 && cluster.received(MAIL).size() < 2; second++) {
+            cluster.run(1);
+        }
+        cluster.run(2);
+        cluster.machines.getLast().partition = 1;
+        assertSent("failover web", "failover db");
+    }
+
+    @Test
     void aClusterThatNobodyCanExamineIsReportedOnce() {
         cluster.machines.forEach(machine -> machine.doctorHangs = true);
         cluster.run(1800);

@@ -70,7 +70,7 @@ final class SimulatedAlertCluster {
     }
 
     final class Machine implements AlertNode.Environment {
-        final String name;
+        String name;
         final Set<AlertTarget> hangingTargets = new HashSet<>();
         AlertNode node;
         int partition;

@@ -32,6 +32,9 @@ public final class AlertDelivery {
 
     private static final int TIME_LIMIT_SECONDS = 20;
 
+    /** The exit status of timeout(1) at the limit. */
+    private static final String TIMED_OUT = "124";
+
     /** This leaves room in a line of an alert for the name of the program. */
     private static final int MAX_OUTPUT_CHARS = 300;
 
@@ -121,22 +124,14 @@ public final class AlertDelivery {
             throws IOException {
         Path files = Files.createTempDirectory(directory, "alert-");
         try {
-            for (var file : Map.of(
-                            "run",
-                            WRAPPER,
-                            "input",
-                            input,
-                            "QUORATE_ALERT_ID",
-                            alert.id(),
-                            "QUORATE_ALERT_KIND",
-                            alert.kind(),
-                            "QUORATE_ALERT_SEVERITY",
-                            alert.severity(),
-                            "QUORATE_ALERT_SUBJECT",
-                            format.subject(alert),
-                            "QUORATE_ALERT_TEXT",
-                            format.text(alert))
-                    .entrySet()) {
+            for (var file : List.of(
+                    Map.entry("run", WRAPPER),
+                    Map.entry("input", input),
+                    Map.entry("QUORATE_ALERT_ID", alert.id()),
+                    Map.entry("QUORATE_ALERT_KIND", alert.kind()),
+                    Map.entry("QUORATE_ALERT_SEVERITY", alert.severity()),
+                    Map.entry("QUORATE_ALERT_SUBJECT", format.subject(alert)),
+                    Map.entry("QUORATE_ALERT_TEXT", format.text(alert)))) {
                 Files.write(files.resolve(file.getKey()), file.getValue().getBytes(UTF_8));
             }
             List<String> words = new ArrayList<>(launcher);
@@ -148,7 +143,7 @@ public final class AlertDelivery {
             return switch (status) {
                 case "0" -> "";
                 case "" -> programOf(target) + " could not be run: " + launch.errors();
-                case "124" -> programOf(target) + " did not finish within " + limitSeconds + " s";
+                case TIMED_OUT -> programOf(target) + " did not finish within " + limitSeconds + " s";
                 default ->
                     programOf(target) + " exited with status " + status
                             + lastWords(target, textOf(files.resolve("output")));

@@ -1,5 +1,7 @@
 package org.quorate.agent.alerts.linux;
 
+import org.quorate.base.IpAddress;
+import org.quorate.host.HostName;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +31,7 @@ record AlertPeers(String cluster, Map<String, List<String>> addresses) {
         Optional<EditableCorosyncConf> conf = parse(corosyncConf);
         Map<String, List<String>> addresses = new TreeMap<>();
         BiConsumer<String, String> add = (node, address) ->
-                addresses.computeIfAbsent(node, _ -> new ArrayList<>()).add(address);
+                addresses.computeIfAbsent(hostNameOf(node), _ -> new ArrayList<>()).add(address);
         add.accept(self, "127.0.0.1");
         for (NodelistEntry node : conf.map(EditableCorosyncConf::nodes).orElse(List.of())) {
             node.addresses().values().forEach(address -> add.accept(node.name(), address));
@@ -42,6 +44,11 @@ record AlertPeers(String cluster, Map<String, List<String>> addresses) {
         String fallback = members.at("/cluster/name").asText(self);
         return new AlertPeers(
                 conf.map(file -> file.totem("cluster_name", fallback)).orElse(fallback), addresses);
+    }
+
+    /** A node introduces itself without its domain, and is refused unless it is listed under that name. */
+    private static String hostNameOf(String listed) {
+        return IpAddress.parse(listed) == null ? HostName.withoutDomain(listed) : listed;
     }
 
     private static Optional<EditableCorosyncConf> parse(byte[] content) {

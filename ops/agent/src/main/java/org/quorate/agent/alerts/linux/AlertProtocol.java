@@ -1,5 +1,6 @@
 package org.quorate.agent.alerts.linux;
 
+import org.quorate.management.keys.Secrets;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -73,7 +74,7 @@ final class AlertProtocol {
             throw new IOException("HTTP status " + response.status()
                     + "; the node lacks the current targets or node list, has stalled, or runs an older release");
         }
-        if (!areEqual(responseProof(digest, response.body()), response.headers().getOrDefault(PROOF, ""))) {
+        if (!Secrets.areEqual(responseProof(digest, response.body()), response.headers().getOrDefault(PROOF, ""))) {
             throw new IOException("the answer is not authenticated");
         }
         return FactsJson.MAPPER.readValue(response.body(), Envelope.class).data;
@@ -82,7 +83,7 @@ final class AlertProtocol {
     /** The proof is checked first, so that a stranger's body is never read. */
     byte[] serve(Exchange exchange, Function<Request, Optional<Response>> handler) throws IOException {
         String digest = exchange.header(DIGEST);
-        byte[] form = areEqual(requestProof(digest), exchange.header(PROOF)) ? exchange.body(MAX_BYTES) : null;
+        byte[] form = Secrets.areEqual(requestProof(digest), exchange.header(PROOF)) ? exchange.body(MAX_BYTES) : null;
         if (form == null || !digest.startsWith(Sha256.hex(form))) {
             throw refusal();
         }
@@ -110,9 +111,5 @@ final class AlertProtocol {
 
     private String responseProof(String digest, byte[] body) {
         return Hmac.proof(key, "alerts response 1", digest + ' ' + Sha256.hex(body));
-    }
-
-    private static boolean areEqual(String expected, String shown) {
-        return MessageDigest.isEqual(expected.getBytes(UTF_8), shown.getBytes(UTF_8));
     }
 }
