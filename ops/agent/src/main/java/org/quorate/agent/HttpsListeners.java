@@ -1,5 +1,7 @@
 package org.quorate.agent;
 
+import java.util.Optional;
+import org.quorate.management.host.ManagedHost;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,6 +36,7 @@ import org.quorate.posix.net.InterfaceAddress;
  */
 final class HttpsListeners {
     private static final Path SELF_SIGNED = Path.of("/var/lib/quorate/self-signed.pem");
+    private static final IpAddress LOOPBACK = IpAddress.of("127.0.0.1");
 
     private final OperatorConsole log;
     private final ServiceProblemFile problems;
@@ -99,23 +102,36 @@ final class HttpsListeners {
         }
         identity.prepare(SELF_SIGNED, LinuxManagedHost.INSTANCE.name());
         int port = settings.port();
+        Set<InetSocketAddress> chosen = sockets(settings.listen(), port);
+        boolean cutsOffNodes = cutsOffNodes(settings);
+        boolean needsOwnAddresses = !settings.listensEverywhere() && (chosen.isEmpty() || cutsOffNodes);
         if (settings.listensEverywhere()) {
             listenOnlyOn(Set.of(new InetSocketAddress(InetAddress.ofLiteral("0.0.0.0"), port)));
-        } else if (!settings.listen().isEmpty()) {
-            listenOnlyOn(sockets(settings.listen(), port));
+        } else if (!needsOwnAddresses) {
+            listenOnlyOn(chosen);
         } else {
             // This comes first, because resolving the other addresses may take long.
-            listen(socket(IpAddress.of("127.0.0.1"), port));
+            listen(socket(LOOPBACK, port));
         }
+        server.reserveForNodes(address -> cutsOffNodes && !chosen.contains(address));
         nodes.update();
         nodes.updateNames();
-        if (!settings.listensEverywhere() && settings.listen().isEmpty()) {
-            followOwnAddresses(port);
+        if (needsOwnAddresses) {
+            followOwnAddresses(settings.listen(), port);
         }
     }
 
-    private void followOwnAddresses(int port) throws IOException {
-        List<IpAddress> wanted = new ArrayList<>(List.of(IpAddress.of("127.0.0.1")));
+    /** The nodes ask at the address of the name only on Proxmox VE, whose firewall may block the links. */
+    private boolean cutsOffNodes(ApiSettings settings) throws IOException {
+        ManagedHost host = LinuxManagedHost.INSTANCE;
+        return settings.isListenInherited()
+                && !nodes.all().isEmpty()
+                && settings.cutsOffNodes(host.hasPveproxy() ? host.addressOf(host.name()) : Optional.empty());
+    }
+
+    private void followOwnAddresses(List<IpAddress> chosen, int port) throws IOException {
+        List<IpAddress> wanted = new ArrayList<>(chosen);
+        wanted.add(LOOPBACK);
         List<InterfaceAddress> own = LinuxManagedHost.INSTANCE.interfaces();
         for (IpAddress address : nodes.all()) {
             if (server.addresses().contains(socket(address, port))

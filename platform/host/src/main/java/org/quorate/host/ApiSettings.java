@@ -26,11 +26,12 @@ import org.quorate.base.IpAddress;
  * {@code key: value}.
  *
  * @param listen the addresses that the operator has chosen, or none for the addresses of this node
+ * @param isListenInherited whether those addresses come from pveproxy's {@code LISTEN_IP}
  * @param listensEverywhere whether the service listens on the wildcard address
  * @param needsLogin the pages that anonymous clients may not read
  */
 public record ApiSettings(
-        boolean enabled, List<IpAddress> listen, boolean listensEverywhere, int port, Set<Page> needsLogin) {
+        boolean enabled, List<IpAddress> listen, boolean isListenInherited, boolean listensEverywhere, int port, Set<Page> needsLogin) {
     public static final Path FILE = Path.of("/etc/quorate/api.conf");
 
     /** The settings of Proxmox's pveproxy, as assignments of a shell. */
@@ -58,7 +59,7 @@ public record ApiSettings(
 
     /** Returns the settings of a service that is switched off, and shows nothing to anybody but root. */
     public static ApiSettings off() {
-        return new ApiSettings(false, List.of(), false, defaultPort(), EnumSet.allOf(Page.class));
+        return new ApiSettings(false, List.of(), false, false, defaultPort(), EnumSet.allOf(Page.class));
     }
 
     private static int defaultPort() {
@@ -82,7 +83,7 @@ public record ApiSettings(
         }
         Set<Page> pages = EnumSet.of(Page.DASHBOARD);
         pages.addAll(settings.needsLogin);
-        return new ApiSettings(settings.enabled, settings.listen, settings.listensEverywhere, settings.port, pages);
+        return new ApiSettings(settings.enabled, settings.listen, settings.isListenInherited, settings.listensEverywhere, settings.port, pages);
     }
 
     private static String text(Path file) throws IOException {
@@ -123,7 +124,17 @@ public record ApiSettings(
             throw new IOException(PVEPROXY_DEFAULTS + ": LISTEN_IP is not a plain IP address; set 'listen' in " + FILE);
         }
         return new ApiSettings(
-                true, Stream.of(address, IpAddress.of("127.0.0.1")).distinct().toList(), false, port, needsLogin);
+                true, Stream.of(address, IpAddress.of("127.0.0.1")).distinct().toList(), true, false, port, needsLogin);
+    }
+
+    /**
+     * Returns whether {@code LISTEN_IP} would cut off the other nodes. Unlike {@code listen}, it was not chosen for this
+     * service, and often is the loopback address behind a reverse proxy.
+     *
+     * @param knownToNodes the address at which the other nodes are sure to ask, if there is one
+     */
+    public boolean cutsOffNodes(Optional<IpAddress> knownToNodes) {
+        return isListenInherited && knownToNodes.filter(listen::contains).isEmpty();
     }
 
     /**
@@ -175,6 +186,7 @@ public record ApiSettings(
         return new ApiSettings(
                 settings.getOrDefault("enabled", new Setting("", "", "yes")).flag(),
                 listen == null ? List.of() : listen.addresses(),
+                false,
                 listen != null && listen.words().stream().anyMatch(Setting::isWildcard),
                 settings.getOrDefault("port", new Setting("", "", Integer.toString(defaultPort)))
                         .port(),

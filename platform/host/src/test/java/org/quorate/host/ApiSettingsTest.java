@@ -1,5 +1,6 @@
 package org.quorate.host;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,7 +23,7 @@ class ApiSettingsTest {
 
     @Test
     void anEmptyFileLeavesEverythingOpenOnTheDefaultPort() throws IOException {
-        assertThat(parse("# nothing\n\n")).isEqualTo(new ApiSettings(true, List.of(), false, 8006, Set.of()));
+        assertThat(parse("# nothing\n\n")).isEqualTo(new ApiSettings(true, List.of(), false, false, 8006, Set.of()));
     }
 
     @Test
@@ -33,6 +34,7 @@ class ApiSettingsTest {
                 .isEqualTo(new ApiSettings(
                         false,
                         List.of(IpAddress.of("10.0.0.1"), IpAddress.of("fd00::1")),
+                        false,
                         false,
                         8443,
                         Set.of(ApiSettings.Page.METRICS, ApiSettings.Page.OPENAPI)));
@@ -77,6 +79,14 @@ class ApiSettingsTest {
         for (String own : List.of("listen: all", "listen: 10.0.0.9", "enabled: no")) {
             assertThat(parse(own).withListenIp(defaults)).isEqualTo(parse(own));
         }
+    }
+
+    @Test
+    void onlyAnInheritedAddressThatTheNodesDoNotUseCutsThemOff() throws IOException {
+        Optional<IpAddress> known = Optional.of(IpAddress.of("192.0.2.1"));
+        assertThat(parse("").withListenIp("LISTEN_IP=127.0.0.1").cutsOffNodes(known)).isTrue();
+        assertThat(parse("").withListenIp("LISTEN_IP=192.0.2.1").cutsOffNodes(known)).isFalse();
+        assertThat(parse("listen: 127.0.0.1").cutsOffNodes(known)).isFalse();
     }
 
     @Test

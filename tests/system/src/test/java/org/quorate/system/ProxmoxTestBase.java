@@ -128,6 +128,13 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
         three.output("echo LISTEN_IP=10.77.0.3 >/etc/default/pveproxy");
         three.await("[ $(ss -Hltn sport 5999 | grep -c -v -e 10.77.0.3 -e 127.0.0.1) = 0 ]");
         one.await("setpriv --reuid nobody quorate doctor --cluster | grep 'on 3 of 3 nodes'");
+        // Behind a reverse proxy, the node's other addresses serve only the nodes.
+        three.output("echo LISTEN_IP=127.0.0.1 >/etc/default/pveproxy");
+        three.await("ss -Hltn sport 5999 | grep 10.77.1.3");
+        one.await("curl -fsk https://10.77.0.3:5999/openapi.json");
+        String asStranger = "curl -fsk -m 10 --interface 127.0.0.1 https://10.77.0.3:5999/openapi.json";
+        three.output("! " + asStranger + " && rm /etc/default/pveproxy");
+        three.await(asStranger);
     }
 
     @Test

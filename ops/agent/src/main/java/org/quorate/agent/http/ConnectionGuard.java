@@ -1,5 +1,6 @@
 package org.quorate.agent.http;
 
+import java.util.function.Predicate;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -18,14 +19,26 @@ final class ConnectionGuard {
     private final HttpServer.Timeouts timeouts;
     private final ConnectionLimiter<EndPoint> limiter = new ConnectionLimiter<>();
     private final Map<EndPoint, Long> deadlineNanos = new ConcurrentHashMap<>();
+    private volatile Predicate<InetSocketAddress> isForNodesOnly = _ -> false;
 
     ConnectionGuard(Function<InetAddress, Client> clients, HttpServer.Timeouts timeouts) {
         this.clients = clients;
         this.timeouts = timeouts;
     }
 
+    void reserveForNodes(Predicate<InetSocketAddress> isReserved) {
+        isForNodesOnly = isReserved;
+    }
+
+    private boolean isBarred(EndPoint socket) {
+        return socket.getLocalSocketAddress() instanceof InetSocketAddress local
+                && isForNodesOnly.test(local)
+                && socket.getRemoteSocketAddress() instanceof InetSocketAddress remote
+                && clients.apply(remote.getAddress()).kind() != Client.Kind.NODE;
+    }
+
     void opened(EndPoint socket) {
-        if (!(socket.getRemoteSocketAddress() instanceof InetSocketAddress remote)) {
+        if (!(socket.getRemoteSocketAddress() instanceof InetSocketAddress remote) || isBarred(socket)) {
             socket.close();
             return;
         }
@@ -83,7 +96,7 @@ final class ConnectionGuard {
     void closeOverdue() {
         long now = System.nanoTime();
         deadlineNanos.forEach((socket, deadline) -> {
-            if (now - deadline > 0 || !socket.isOpen()) {
+            if (now - deadline > 0 || !socket.isOpen() || isBarred(socket)) {
                 socket.close();
                 closed(socket);
             }

@@ -1,5 +1,6 @@
 package org.quorate.agent.http;
 
+import java.util.function.Predicate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -189,6 +190,14 @@ public final class HttpServer implements AutoCloseable {
 
     public Set<InetSocketAddress> addresses() {
         return Set.copyOf(listeners.keySet());
+    }
+
+    /**
+     * Chooses the listeners that only nodes may use. Other connections to them are closed before the handshake, and
+     * existing ones once they wait for their client.
+     */
+    public void reserveForNodes(Predicate<InetSocketAddress> isReserved) {
+        guard.reserveForNodes(isReserved);
     }
 
     /** Stops listening on an address, and closes its connections. */

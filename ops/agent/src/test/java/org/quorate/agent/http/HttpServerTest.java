@@ -29,6 +29,7 @@ class HttpServerTest {
 
     private final BlockingQueue<IOException> failedWrites = new LinkedBlockingQueue<>();
     private final List<AutoCloseable> resources = new ArrayList<>();
+    private volatile Client client = Client.of(InetAddress.getLoopbackAddress(), _ -> false);
 
     @AfterEach
     void close() throws Exception {
@@ -60,7 +61,7 @@ class HttpServerTest {
         HttpServer server = new HttpServer(
                 this::answer,
                 null,
-                from -> Client.of(from, _ -> false),
+                _ -> client,
                 new HttpServer.Timeouts(request, response),
                 Assertions::fail);
         resources.add(server);
@@ -137,6 +138,19 @@ class HttpServerTest {
         server(LONG, LONG)
                 .whenResponsive(() -> thread.complete(Thread.currentThread().getName()));
         assertThat(thread.get()).matches("http-\\d+");
+    }
+
+    @Test
+    void aReservedListenerServesOnlyNodes() throws IOException {
+        HttpServer server = server(LONG, LONG);
+        client = new Client("stranger", Client.Kind.STRANGER);
+        Socket earlier = send(server, "GET / HTTP/1.1\r\nHost: a\r\n\r\n");
+        assertThat(earlier.getInputStream().read()).isEqualTo('H');
+        server.reserveForNodes(server.addresses()::contains);
+        assertThat(earlier.getInputStream().readAllBytes()).isNotEmpty();
+        assertThat(send(server, "").getInputStream().read()).isEqualTo(-1);
+        client = new Client("node", Client.Kind.NODE);
+        assertThat(ask(server, "GET /")).startsWith("HTTP/1.1 200");
     }
 
     @Test
