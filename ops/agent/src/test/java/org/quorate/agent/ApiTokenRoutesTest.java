@@ -159,6 +159,7 @@ class ApiTokenRoutesTest {
                 "PUT /cluster/ha/resources/systemd:x.service?disabled-on=n2",
                 "PUT /cluster/ha/resources/systemd:x.service?storage-is-fenced=1",
                 "PUT /cluster/ha/resources/systemd:x.service?on-isolation=freeze",
+                "PUT /cluster/ha/resources/ct:100?on-isolation=kill",
                 "PUT /quorate/ha/options?lease-in-vms=1"
             })
     void theRoleNeitherChoosesCommandsNorVouchesForFencing(String request) throws IOException {

@@ -32,6 +32,10 @@ public final class ManageableUnit {
             "systemd-networkd",
             "systemd-udevd");
 
+    /** Each recovery of one of these would take down another node. */
+    private static final Pattern ENDS_THE_NODE = Pattern.compile(
+            "systemd-(poweroff|halt|exit|kexec|(soft-)?reboot|suspend|(suspend-then-)?hibernate|hybrid-sleep)");
+
     private ManageableUnit() {}
 
     /** Returns whether the HA manager needs this unit on every node. */
@@ -62,6 +66,9 @@ public final class ManageableUnit {
         // systemd applies the drop-ins of such a name to every unit that begins with it.
         if (stem.split("@", -1)[0].endsWith("-")) {
             return Optional.of("'" + unit + "' stands for all units that begin with its name; name one unit");
+        }
+        if (ENDS_THE_NODE.matcher(stem).matches()) {
+            return Optional.of("'" + unit + "' cannot be an HA resource, because it shuts down or suspends its node");
         }
         if (isInfrastructure(unit)) {
             return Optional.of(

@@ -29,5 +29,7 @@ class ManageableUnitTest {
         assertThat(ManageableUnit.problem("pve-.service").orElseThrow()).contains("stands for all units");
         assertThat(ManageableUnit.problem("pve-@main.service").orElseThrow()).contains("stands for all units");
         assertThat(ManageableUnit.problem("corosync.service").orElseThrow()).contains("needs it on every node");
+        assertThat(ManageableUnit.problem("systemd-poweroff.service").orElseThrow())
+                .contains("shuts down");
     }
 }

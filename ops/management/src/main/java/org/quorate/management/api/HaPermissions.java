@@ -1,7 +1,5 @@
 package org.quorate.management.api;
 
-import org.quorate.ha.OnIsolation;
-import org.quorate.ha.config.ServiceOptions;
 import java.util.List;
 import org.quorate.ha.config.HealthCheck;
 import org.quorate.ha.config.PropertyValues;
@@ -15,7 +13,7 @@ import org.quorate.management.ha.HaRequest;
  */
 final class HaPermissions {
     private static final List<String> ROOT_PROPERTIES =
-            List.of("agent", "params", "disabled-on", "storage-is-fenced", "lease-in-vms");
+            List.of("agent", "params", "disabled-on", "on-isolation", "storage-is-fenced", "lease-in-vms");
 
     private HaPermissions() {}
 
@@ -34,10 +32,6 @@ final class HaPermissions {
             if (parameters.has(property) || deleted.contains(property)) {
                 throw refusal("change '" + property + "'");
             }
-        }
-        // Only the storage that this node sees is checked, so the rest is the operator's word.
-        if (parameters.text(ServiceOptions.ON_ISOLATION).strip().equals(OnIsolation.FREEZE.word())) {
-            throw refusal("set on-isolation to freeze");
         }
         if (parameters.has("check")
                 && HealthCheck.parse(parameters.text("check").strip()) instanceof HealthCheck.Command) {
