@@ -1,7 +1,5 @@
 package org.quorate.agent;
 
-import java.util.Optional;
-import org.quorate.management.host.ManagedHost;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -11,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
@@ -25,6 +24,7 @@ import org.quorate.host.ServiceProblem;
 import org.quorate.host.ServiceProblemFile;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
+import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.linux.LinuxManagedHost;
 import org.quorate.management.linux.LinuxNetwork;

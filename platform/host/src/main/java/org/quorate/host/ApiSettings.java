@@ -31,7 +31,12 @@ import org.quorate.base.IpAddress;
  * @param needsLogin the pages that anonymous clients may not read
  */
 public record ApiSettings(
-        boolean enabled, List<IpAddress> listen, boolean isListenInherited, boolean listensEverywhere, int port, Set<Page> needsLogin) {
+        boolean enabled,
+        List<IpAddress> listen,
+        boolean isListenInherited,
+        boolean listensEverywhere,
+        int port,
+        Set<Page> needsLogin) {
     public static final Path FILE = Path.of("/etc/quorate/api.conf");
 
     /** The settings of Proxmox's pveproxy, as assignments of a shell. */
@@ -83,7 +88,13 @@ public record ApiSettings(
         }
         Set<Page> pages = EnumSet.of(Page.DASHBOARD);
         pages.addAll(settings.needsLogin);
-        return new ApiSettings(settings.enabled, settings.listen, settings.isListenInherited, settings.listensEverywhere, settings.port, pages);
+        return new ApiSettings(
+                settings.enabled,
+                settings.listen,
+                settings.isListenInherited,
+                settings.listensEverywhere,
+                settings.port,
+                pages);
     }
 
     private static String text(Path file) throws IOException {

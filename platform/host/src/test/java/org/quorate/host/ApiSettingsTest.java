@@ -1,6 +1,5 @@
 package org.quorate.host;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,8 +84,10 @@ class ApiSettingsTest {
     @Test
     void onlyAnInheritedAddressThatTheNodesDoNotUseCutsThemOff() throws IOException {
         Optional<IpAddress> known = Optional.of(IpAddress.of("192.0.2.1"));
-        assertThat(parse("").withListenIp("LISTEN_IP=127.0.0.1").cutsOffNodes(known)).isTrue();
-        assertThat(parse("").withListenIp("LISTEN_IP=192.0.2.1").cutsOffNodes(known)).isFalse();
+        assertThat(parse("").withListenIp("LISTEN_IP=127.0.0.1").cutsOffNodes(known))
+                .isTrue();
+        assertThat(parse("").withListenIp("LISTEN_IP=192.0.2.1").cutsOffNodes(known))
+                .isFalse();
         assertThat(parse("listen: 127.0.0.1").cutsOffNodes(known)).isFalse();
     }
 

@@ -265,9 +265,13 @@ public final class AlertNode {
     private void reportBrokenDoctor() {
         String id =
                 Alert.idOf(Alert.UNMONITORED + Duration.ofMillis(env.wallMs()).toDays());
-        enqueue(id, warning(id, Alert.UNMONITORED,
-                "No node could examine the cluster, so findings may not be sent.",
-                "Run 'quorate doctor' and 'journalctl -u quorate-api'."));
+        enqueue(
+                id,
+                warning(
+                        id,
+                        Alert.UNMONITORED,
+                        "No node could examine the cluster, so findings may not be sent.",
+                        "Run 'quorate doctor' and 'journalctl -u quorate-api'."));
     }
 
     /** Returns an alert about alerting itself. */
@@ -328,9 +332,12 @@ public final class AlertNode {
         if (ledger.entries().stream().noneMatch(entry -> entry.subject().equals(subject))) {
             enqueue(
                     subject,
-warning(Alert.idOf(subject + lost.id()), Alert.OVERFLOW,
-"Alerts were dropped that may not have reached the target '" + target + "'.",
-"The queue keeps the last " + AlertLedger.MAX_ENTRIES + ". Run 'quorate doctor' and 'quorate history'."));
+                    warning(
+                            Alert.idOf(subject + lost.id()),
+                            Alert.OVERFLOW,
+                            "Alerts were dropped that may not have reached the target '" + target + "'.",
+                            "The queue keeps the last " + AlertLedger.MAX_ENTRIES
+                                    + ". Run 'quorate doctor' and 'quorate history'."));
         }
     }
 }

@@ -1,12 +1,12 @@
 package org.quorate.agent.http;
 
-import java.util.function.Predicate;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.eclipse.jetty.io.EndPoint;
 import org.quorate.agent.http.ConnectionLimiter.Activity;
 

@@ -59,11 +59,7 @@ class HttpServerTest {
 
     private HttpServer server(Duration request, Duration response) throws IOException {
         HttpServer server = new HttpServer(
-                this::answer,
-                null,
-                _ -> client,
-                new HttpServer.Timeouts(request, response),
-                Assertions::fail);
+                this::answer, null, _ -> client, new HttpServer.Timeouts(request, response), Assertions::fail);
         resources.add(server);
         server.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         return server;

@@ -23,7 +23,7 @@ public final class AlertsFormatter {
         byTarget(results).forEach((target, nodes) -> {
             lines.add(target.name() + ": " + typeOf(target) + ' ' + target.shownDestination());
             for (AlertQuery.Result result : nodes) {
-                String success = isTest ? "accepted" : "no known error";
+                String success = isTest ? "accepted" : "no error in real alerts";
                 int waiting = Objects.requireNonNullElse(result.waiting(), 0);
                 lines.add(
                         "  " + result.node() + ": " + (result.error().isEmpty() ? success : "FAILED: " + result.error())

@@ -1,9 +1,5 @@
 package org.quorate.cli.pvesh;
 
-import java.util.Set;
-import java.util.HashSet;
-import org.quorate.management.ParameterFormat;
-import org.quorate.management.api.RequestDeclaration;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -12,13 +8,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.quorate.management.OperationException;
+import org.quorate.management.ParameterFormat;
 import org.quorate.management.api.ClusterApi;
+import org.quorate.management.api.RequestDeclaration;
 import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.linux.LinuxManagedHost;
 import org.quorate.management.peer.PeerApiClient;

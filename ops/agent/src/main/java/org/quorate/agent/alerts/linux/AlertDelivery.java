@@ -32,8 +32,8 @@ public final class AlertDelivery {
 
     private static final int TIME_LIMIT_SECONDS = 20;
 
-    /** The exit status of timeout(1) at the limit. */
-    private static final String TIMED_OUT = "124";
+    /** The exit statuses of timeout(1) after its SIGTERM and its SIGKILL. */
+    private static final List<String> TIMED_OUT = List.of("124", "137");
 
     /** This leaves room in a line of an alert for the name of the program. */
     private static final int MAX_OUTPUT_CHARS = 300;
@@ -138,12 +138,16 @@ public final class AlertDelivery {
             words.addAll(List.of(
                     "/bin/sh", files.resolve("run").toString(), Integer.toString(limitSeconds), programOf(target)));
             words.addAll(arguments);
+            long deadlineNanos =
+                    System.nanoTime() + Duration.ofSeconds(limitSeconds).toNanos();
             Subprocess.ProcessResult launch = Subprocess.run(Subprocess.builder(words), new byte[0], LONGEST);
             String status = textOf(files.resolve("status"));
+            if (TIMED_OUT.contains(status) && System.nanoTime() - deadlineNanos >= 0) {
+                return programOf(target) + " did not finish within " + limitSeconds + " s";
+            }
             return switch (status) {
                 case "0" -> "";
                 case "" -> programOf(target) + " could not be run: " + launch.errors();
-                case TIMED_OUT -> programOf(target) + " did not finish within " + limitSeconds + " s";
                 default ->
                     programOf(target) + " exited with status " + status
                             + lastWords(target, textOf(files.resolve("output")));

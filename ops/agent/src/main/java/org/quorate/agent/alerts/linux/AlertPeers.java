@@ -1,7 +1,5 @@
 package org.quorate.agent.alerts.linux;
 
-import org.quorate.base.IpAddress;
-import org.quorate.host.HostName;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import org.quorate.base.IpAddress;
+import org.quorate.host.HostName;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.EditableCorosyncConf;
@@ -30,8 +30,9 @@ record AlertPeers(String cluster, Map<String, List<String>> addresses) {
     static AlertPeers of(String self, byte[] corosyncConf, JsonNode members) {
         Optional<EditableCorosyncConf> conf = parse(corosyncConf);
         Map<String, List<String>> addresses = new TreeMap<>();
-        BiConsumer<String, String> add = (node, address) ->
-                addresses.computeIfAbsent(hostNameOf(node), _ -> new ArrayList<>()).add(address);
+        BiConsumer<String, String> add = (node, address) -> addresses
+                .computeIfAbsent(hostNameOf(node), _ -> new ArrayList<>())
+                .add(address);
         add.accept(self, "127.0.0.1");
         for (NodelistEntry node : conf.map(EditableCorosyncConf::nodes).orElse(List.of())) {
             node.addresses().values().forEach(address -> add.accept(node.name(), address));

@@ -1,11 +1,9 @@
 package org.quorate.agent.alerts.linux;
 
-import org.quorate.management.keys.Secrets;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
@@ -22,6 +20,7 @@ import org.quorate.host.ApiClient;
 import org.quorate.host.Hmac;
 import org.quorate.host.Sha256;
 import org.quorate.management.OperationException;
+import org.quorate.management.keys.Secrets;
 
 /**
  * The requests between the nodes, on the HTTPS port. Certificates are not verified, because they depend on /etc/pve.
@@ -74,7 +73,8 @@ final class AlertProtocol {
             throw new IOException("HTTP status " + response.status()
                     + "; the node lacks the current targets or node list, has stalled, or runs an older release");
         }
-        if (!Secrets.areEqual(responseProof(digest, response.body()), response.headers().getOrDefault(PROOF, ""))) {
+        if (!Secrets.areEqual(
+                responseProof(digest, response.body()), response.headers().getOrDefault(PROOF, ""))) {
             throw new IOException("the answer is not authenticated");
         }
         return FactsJson.MAPPER.readValue(response.body(), Envelope.class).data;

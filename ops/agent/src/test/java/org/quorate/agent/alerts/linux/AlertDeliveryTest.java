@@ -72,6 +72,8 @@ class AlertDeliveryTest {
                 .contains("exited with status 3")
                 .endsWith("cannot reach (hidden)");
         assertThat(runScript("sleep 100", 1)).endsWith("did not finish within 1 s");
+        assertThat(runScript("trap '' TERM; sleep 100", 1)).endsWith("did not finish within 1 s");
+        assertThat(runScript("exit 137", 20)).endsWith("exited with status 137");
     }
 
     @Test
