@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ class RollingRunTest extends HaLeaseTestBase {
     @MachineTestStep(from = "fiveServices", to = "fiveServices")
     @Order(1)
     void anUpgradeOfQuoratePausesAtAFailedHookAndResumes() {
+        int expectedRuns = runsAfterTurnsOf(one, two);
         String command = "quorate rolling run --nodes " + one + ',' + two
                 + " --before 'cat /srv/shared/ready' --after 'echo $QUORATE_NODE >>/srv/shared/done' %s -- apt-get install -y --reinstall /media/quorate.deb";
         assertThat(one.output(command.formatted("--dry-run"))).contains("move systemd:app", "nothing was changed");
@@ -33,7 +35,7 @@ class RollingRunTest extends HaLeaseTestBase {
         note(two.output("quorate rolling status --wait 2>&1"));
         assertThat(one.output(mainPid("corosync"))).isNotEqualTo(corosync);
         assertThat(one.output("cat /srv/shared/done; dpkg --audit")).isEqualTo(one + "\n" + two + "\n");
-        assertServicesAreBack();
+        assertServicesAreBack(expectedRuns);
     }
 
     @Test
@@ -41,15 +43,23 @@ class RollingRunTest extends HaLeaseTestBase {
     @Order(2)
     void aRestartOfTheMasterReplacesItsDaemons() {
         BootedMachine node = master();
+        int expectedRuns = runsAfterTurnsOf(node);
         String pids = mainPid("corosync pve-cluster quorate-api quorate-ha") + " | grep .";
         List<String> before = node.output(pids).lines().toList();
         note(node.output("quorate rolling restart --yes --nodes " + node + " 2>&1"));
         assertThat(node.output(pids).lines()).hasSize(4).doesNotContain("0").doesNotContainAnyElementsOf(before);
-        assertServicesAreBack();
+        assertServicesAreBack(expectedRuns);
     }
 
-    private void assertServicesAreBack() {
+    /** Each service of these nodes starts exactly twice: when it has left its node, and when it has returned. */
+    private int runsAfterTurnsOf(BootedMachine... nodes) {
+        return log.runs().size()
+                + 2 * Stream.of(nodes).mapToInt(node -> unitsOn(node).size()).sum();
+    }
+
+    private void assertServicesAreBack(int expectedRuns) {
         awaitAllServices();
+        assertThat(log.runs()).hasSize(expectedRuns);
         assertNoReset();
         assertThat(nodes()).allSatisfy(node -> assertThat(unitsOn(node)).isNotEmpty());
     }

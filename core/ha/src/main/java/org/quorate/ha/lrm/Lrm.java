@@ -214,7 +214,7 @@ public final class Lrm implements LrmDaemon {
 
     private Exit manage(boolean refreshed) {
         authority.notePresentNodes(refreshed);
-        if (!publisher.hasWritten() && !write()) {
+        if (!publisher.hasWritten() && !writeFirstStatus()) {
             return endedIf(isDraining());
         }
         boolean current = read();
@@ -239,6 +239,26 @@ public final class Lrm implements LrmDaemon {
         boolean isReady =
                 isDrained || (clusterShutdown.isNearlyOverdue() && protection.release()) || clusterShutdown.isOverdue();
         return isReady ? new Exit.AwaitingPeers() : exit;
+    }
+
+    /**
+     * This write precedes the first binding status. If it had the mode active during a maintenance, the master would
+     * move services onto the node, and off it again. The predecessor's mode keeps an outdated request from counting.
+     */
+    private boolean writeFirstStatus() {
+        if (!env.view().isQuorate()) {
+            return false;
+        }
+        try {
+            if (!isDraining()
+                    && env.store().readLrmStatus(node).effectiveMode() != LrmMode.ACTIVE
+                    && env.store().readManagerStatus().isMaintenanceRequested(node)) {
+                mode = LrmMode.MAINTENANCE;
+            }
+        } catch (HaException failure) {
+            log.warn("unable to check whether the node is in maintenance - " + failure.getMessage());
+        }
+        return write();
     }
 
     private Exit collectLastJobs() {

@@ -58,6 +58,7 @@ public final class FakeCluster {
     public int tickMillis = 1000;
 
     public int writes;
+    public Runnable afterWrite = () -> {};
     public LoadFigures figures = LoadFigures.NONE;
     public @Nullable Roster roster;
 
@@ -107,6 +108,7 @@ public final class FakeCluster {
         files.put(path, content);
         writtenAtSeconds.put(path, nowMillis / 1000);
         writes++;
+        afterWrite.run();
     }
 
     /** Puts a service under management. A guest gets its file on {@code home}. */

@@ -3,12 +3,15 @@ package org.quorate.ha.lrm;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.EnumSet;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.fake.FakeCluster;
 import org.quorate.ha.fake.FakeNode;
+import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ServiceState;
 
@@ -99,6 +102,23 @@ final class LrmIncidentsTest {
         assertThat(cluster.stateOf(UNIT)).isEqualTo(ServiceState.STARTED);
         assertThat(node.isArmed()).isTrue();
         assertThat(node.starts).isZero();
+    }
+
+    @Test
+    void aRestartInMaintenanceNeverOffersTheNodeToTheMaster() {
+        cluster.store().queueCommand("enable-node-maintenance n3");
+        cluster.run(60);
+        Set<LrmMode> published = EnumSet.noneOf(LrmMode.class);
+        cluster.afterWrite =
+                () -> published.add(cluster.store().readLrmStatus("n3").effectiveMode());
+        assertEndsFor(ExitReason.RESTART);
+        node.startDaemons();
+        cluster.run(60);
+        assertThat(published).containsExactly(LrmMode.MAINTENANCE);
+
+        cluster.store().queueCommand("disable-node-maintenance n3");
+        cluster.run(90);
+        assertThat(cluster.runningOn(UNIT)).containsExactly("n3");
     }
 
     @Test
