@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.ha.status.Disarm;
 import org.quorate.ha.status.FenceWait;
+import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.management.spi.PmxcfsControl.AwaitedNode;
 
@@ -49,6 +50,19 @@ final class HaExplainTest {
         assertThat(explain(WEB)).contains("The master will move it", "node2  candidate");
         run("set " + WEB + " --failback 0");
         assertThat(explain(WEB)).contains("because failback is off").doesNotContain("will move");
+    }
+
+    @Test
+    void aReturnAfterAMaintenanceIsPromisedOnlyIfTheMasterWouldOrderIt() throws IOException {
+        cluster.changeStatus(status -> status.nodes.put("node2", NodeState.MAINTENANCE));
+        cluster.changeEntry(WEB, entry -> entry.maintenanceNode = "node2");
+        assertThat(explain(WEB)).contains("It returns to node2");
+        run("set " + WEB + " --failback 0");
+        assertThat(explain(WEB)).containsIgnoringWhitespaces("does not return to node2", "failback is off");
+        run("set " + WEB + " --failback 1");
+        cluster.changeEntry(DB, entry -> entry.node = "node1");
+        run("rules add resource-affinity pair --resources " + WEB + ',' + DB + " --affinity positive");
+        assertThat(explain(WEB)).containsIgnoringWhitespaces("does not return to node2", "its partners hold it");
     }
 
     @Test

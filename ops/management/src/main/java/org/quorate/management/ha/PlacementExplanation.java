@@ -135,9 +135,26 @@ final class PlacementExplanation {
         if (!isSelectable(entry.node)) {
             return "It stays there although " + entry.node + " is not a candidate, because failback is off.";
         }
-        return entry.maintenanceNode == null || entry.maintenanceNode.equals(entry.node)
-                ? "It stays there, because the rules prefer no other node to " + entry.node + '.'
-                : "It returns to " + entry.maintenanceNode + " when the maintenance of that node has ended.";
+        String home = entry.maintenanceNode;
+        if (home != null && !home.equals(entry.node)) {
+            if (hasPartnerOn(entry.node)) {
+                return "It does not return to " + home
+                        + " after the maintenance by itself, because its partners hold it. Move one of them, and the others follow.";
+            }
+            if (!failback) {
+                return "It does not return to " + home + " after the maintenance, because failback is off.";
+            }
+            if (!snapshot.status().isOnline(home)) {
+                return "It returns to " + home + " when the maintenance of that node has ended.";
+            }
+        }
+        return "It stays there, because the rules prefer no other node to " + entry.node + '.';
+    }
+
+    private boolean hasPartnerOn(String node) {
+        return rules.positivePartners(sid).stream()
+                .flatMap(partner -> snapshot.entry(partner).stream())
+                .anyMatch(partner -> usage.occupiedBy(partner).contains(node));
     }
 
     /** A node is a candidate exactly if the master would leave the service on it. */
