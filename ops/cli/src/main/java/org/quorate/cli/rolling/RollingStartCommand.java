@@ -1,5 +1,7 @@
 package org.quorate.cli.rolling;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +15,10 @@ import org.quorate.diagnosis.probe.NodePaths;
 import org.quorate.management.rolling.RollingOperation;
 import org.quorate.management.rolling.state.RollingPlan;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The subcommands that show the plan of a rolling operation, and start it. */
 abstract class RollingStartCommand extends RollingCommand.Subcommand {
@@ -119,6 +123,9 @@ abstract class RollingStartCommand extends RollingCommand.Subcommand {
             showEndOfOptionsDelimiterInUsageHelp = true,
             description = "Run a command, such as an upgrade, on each node.")
     static final class Run extends RollingStartCommand {
+        @Spec
+        private @Nullable CommandSpec spec;
+
         @Parameters(
                 arity = "1..*",
                 paramLabel = "COMMAND",
@@ -133,6 +140,17 @@ abstract class RollingStartCommand extends RollingCommand.Subcommand {
 
         @Override
         int run() throws IOException, CommandFailure {
+            // Otherwise, the --yes or --dry-run that is meant for the program would be taken from it.
+            List<String> words =
+                    requireNonNull(spec).commandLine().getParseResult().originalArgs();
+            if (!words.subList(words.size() - command.size(), words.size()).equals(command)) {
+                throw new CommandFailure(
+                        ExitCode.USAGE,
+                        "an option follows the program's name; write 'quorate rolling run [OPTION...] -- COMMAND...'");
+            }
+            if (command.getFirst().isBlank()) {
+                throw new CommandFailure(ExitCode.USAGE, "the program's name is empty");
+            }
             if (stopsGuests && !reboots) {
                 throw new CommandFailure(ExitCode.USAGE, "--stop-guests needs --reboot");
             }
