@@ -35,6 +35,7 @@ public final class RollingFormatter {
                 + switch (step) {
                     case BEFORE -> ": " + plan.before();
                     case COMMAND -> ": " + RollingJob.quoted(plan.command());
+                    case RESTART -> plan.command().isEmpty() ? "" : ", if an upgrade has left old ones running";
                     case REBOOT -> plan.stopsGuests() ? ", which shuts down the guests that HA does not manage" : "";
                     case AFTER -> ": " + plan.after();
                     default -> "";
@@ -84,7 +85,7 @@ public final class RollingFormatter {
             case ABORTED ->
                 "The abort has not stopped a running command, and no further hook runs."
                         + (state.position().ownsMaintenance()
-                                ? "\nTo end the node's HA maintenance: ha-manager crm-command node-maintenance disable "
+                                ? "\nThe node stays in HA maintenance until its turn in the next operation.\nTo end that now: ha-manager crm-command node-maintenance disable "
                                         + state.node()
                                 : "");
         };

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
@@ -18,6 +19,7 @@ import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
+import org.quorate.management.OperationException;
 import org.quorate.management.host.ManagedHost;
 
 /**
@@ -57,6 +59,28 @@ public final class HaDrain {
                         || !drain.snapshot.configProblems().isEmpty());
     }
 
+    /** Returns a sentence for each of these services that the maintenance of their node would leave on it. */
+    public static List<String> obstaclesToLeave(ManagedHost host, List<String> sids, String node)
+            throws OperationException {
+        return HaFiles.query(HaHost.of(host), _ -> {}, files -> {
+            HaSnapshot assumed = files.snapshot();
+            assumed.status().nodes.put(node, NodeState.MAINTENANCE);
+            List<String> obstacles = new ArrayList<>();
+            for (String sid : sids) {
+                PlacementExplanation placement = new PlacementExplanation(files, assumed, sid);
+                if (!placement.hasCandidate()) {
+                    String reasons = placement.verdicts().stream()
+                            .filter(verdict -> !verdict.node().equals(node))
+                            .map(verdict -> verdict.node() + ": " + verdict.reason())
+                            .collect(Collectors.joining("; "));
+                    obstacles.add(sid + " cannot leave node '" + node + "' (" + reasons
+                            + "); change that, or run 'ha-manager set " + sid + " --state stopped'");
+                }
+            }
+            return obstacles;
+        });
+    }
+
     /** Returns the ids of the managed services. */
     public List<String> managed() {
         return snapshot.resources().bySid().values().stream()
@@ -90,7 +114,8 @@ public final class HaDrain {
 
     /**
      * Returns one service of each group that is still away from the node. Services with a positive affinity or a start
-     * order hold each other where they are, so the master moves them back only on a command.
+     * order hold each other where they are, so the master moves them back only on a command. A group stays away if
+     * failback is off for one of its services.
      */
     public List<String> groupsAwayFrom(String node) {
         // The partners get the same command, so a VM must stand for its group in order to migrate live.
@@ -101,11 +126,17 @@ public final class HaDrain {
         List<String> groups = new ArrayList<>();
         for (String sid : away) {
             if (!rules.positivePartners(sid).isEmpty()
+                    && failsBack(sid)
+                    && rules.positivePartners(sid).stream().allMatch(this::failsBack)
                     && rules.positivePartners(sid).stream().noneMatch(groups::contains)) {
                 groups.add(sid);
             }
         }
         return groups;
+    }
+
+    private boolean failsBack(String sid) {
+        return snapshot.resource(sid).map(Resource::failback).orElse(true);
     }
 
     /** Returns a sentence for each service that has failed. */

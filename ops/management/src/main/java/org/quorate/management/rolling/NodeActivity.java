@@ -1,5 +1,7 @@
 package org.quorate.management.rolling;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -25,11 +27,17 @@ import org.quorate.management.spi.FileAccess;
  * @param busy whether it runs a job or a cluster change, is about to launch a job, or is shutting down
  * @param corosyncUsers the programs that would have the node fenced, or stop their resources, if corosync stopped
  * @param guests the service ids of the running guests
+ * @param replicas the kinds of replicated storage whose data the node holds
  */
-public record NodeActivity(int format, boolean busy, List<String> corosyncUsers, List<String> guests) {
+public record NodeActivity(
+        int format, boolean busy, List<String> corosyncUsers, List<String> guests, List<String> replicas) {
     /** The route on which a node reports this to the others. */
     public static final String PATH = "/quorate/rolling";
 
+    private static final List<String> DAEMONS = List.of("corosync", "pve-cluster", "quorate-api");
+    private static final Path SOCKETS = Path.of("/proc/net/unix");
+    private static final Path BLOCK_DEVICES = Path.of("/sys/block");
+    private static final Pattern OSD_SOCKET = Pattern.compile("(?m)/ceph-osd\\.\\d+\\.asok$");
     private static final Path QEMU_PIDS = Path.of("/run/qemu-server");
     private static final Pattern CONTAINER_SOCKET = Pattern.compile("(?m) @/var/lib/lxc/(\\d+)/command@*$");
 
@@ -42,6 +50,7 @@ public record NodeActivity(int format, boolean busy, List<String> corosyncUsers,
             json.withArrayProperty("corosync_users").add("Pacemaker");
         }
         runningGuests(host.files()).forEach(json.putArray("guests")::add);
+        replicatedStorage(host.files()).forEach(json.putArray("replicas")::add);
         return json;
     }
 
@@ -53,7 +62,7 @@ public record NodeActivity(int format, boolean busy, List<String> corosyncUsers,
                     : new PeerApiClient(host).call(node, PeerApiClient.QUESTION_SECONDS, "GET", PATH, Map.of());
         } catch (IOException e) {
             if (OperationException.of(e).kind() == OperationException.Kind.UNKNOWN_REQUEST) {
-                return new NodeActivity(0, false, List.of(), List.of());
+                return new NodeActivity(0, false, List.of(), List.of(), List.of());
             }
             throw new OperationException("quorate-api on node '" + node.name() + "' cannot be queried: "
                     + OperationException.of(e).text());
@@ -62,7 +71,8 @@ public record NodeActivity(int format, boolean busy, List<String> corosyncUsers,
                 json.path("format").asInt(),
                 json.path("busy").asBoolean(true),
                 json.path("corosync_users").valueStream().map(JsonNode::asText).toList(),
-                json.path("guests").valueStream().map(JsonNode::asText).toList());
+                json.path("guests").valueStream().map(JsonNode::asText).toList(),
+                json.path("replicas").valueStream().map(JsonNode::asText).toList());
     }
 
     /** A job is launched under the machine's lock, so this order of the two tests cannot miss one. */
@@ -73,6 +83,36 @@ public record NodeActivity(int format, boolean busy, List<String> corosyncUsers,
             }
         }
         return RollingJob.isAnyRunning(host);
+    }
+
+    /** Returns whether a cluster daemon of this node runs a program file that an upgrade has replaced since. */
+    static boolean runsReplacedDaemon(ManagedHost host) throws IOException {
+        for (String unit : DAEMONS) {
+            byte[] answer =
+                    host.programs().output(new byte[0], "systemctl", "show", "--property=MainPID", "--value", unit);
+            String pid = new String(answer, UTF_8).strip();
+            if (!pid.equals("0")
+                    && host.files()
+                            .readLink(Path.of("/proc", pid, "exe"))
+                            .toString()
+                            .endsWith(" (deleted)")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static List<String> replicatedStorage(FileAccess files) throws IOException {
+        List<String> kinds = new ArrayList<>();
+        if (OSD_SOCKET.matcher(files.text(SOCKETS)).find()) {
+            kinds.add("Ceph");
+        }
+        if (files.isDirectory(BLOCK_DEVICES)
+                && files.list(BLOCK_DEVICES).stream()
+                        .anyMatch(device -> String.valueOf(device.getFileName()).startsWith("drbd"))) {
+            kinds.add("DRBD");
+        }
+        return kinds;
     }
 
     private static List<String> runningGuests(FileAccess files) throws IOException {
@@ -86,7 +126,7 @@ public record NodeActivity(int format, boolean busy, List<String> corosyncUsers,
             }
         }
         CONTAINER_SOCKET
-                .matcher(files.text(Path.of("/proc/net/unix")))
+                .matcher(files.text(SOCKETS))
                 .results()
                 .map(socket -> "ct:" + socket.group(1))
                 .distinct()

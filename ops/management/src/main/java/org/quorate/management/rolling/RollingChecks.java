@@ -27,8 +27,17 @@ import org.quorate.management.spi.ClusterInspector;
 record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan plan) {
     private static final int MAX_SHOWN = 5;
 
-    /** Requires that each of the nodes could begin its turn now, and returns what would happen to its services. */
-    Map<String, String> requireTurnsPossible(List<String> nodes) throws IOException {
+    /** Requires that the node could begin its turn now. */
+    void requireTurnPossible(String node) throws IOException {
+        Map<String, String> _ = forecasts(List.of(node), false);
+    }
+
+    /**
+     * Requires that each of the nodes could begin its turn now, and returns what would happen to its services.
+     *
+     * @param inheritsMaintenance whether the first turn ends a maintenance, which changes where services can go
+     */
+    Map<String, String> forecasts(List<String> nodes, boolean inheritsMaintenance) throws IOException {
         requireSpareVotes(nodes);
         // The hook may be there to stop what is in the way.
         requireIdleNodes(nodes, plan.before().isEmpty());
@@ -36,7 +45,15 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
         Optional<HaDrain> ha = requireSettledHa();
         Map<String, String> forecasts = new HashMap<>();
         for (String node : nodes) {
-            forecasts.put(node, ha.isPresent() ? forecast(ha.get(), inspection, node) : "no HA services");
+            if (ha.isEmpty()) {
+                forecasts.put(node, "no HA services");
+            } else if (!inheritsMaintenance) {
+                forecasts.put(node, forecast(ha.get(), inspection, node));
+            } else if (node.equals(nodes.getFirst())) {
+                forecasts.put(node, "its turn ends the HA maintenance that the aborted operation has left");
+            } else {
+                forecasts.put(node, "the moves of its HA services are checked when its turn begins");
+            }
         }
         return forecasts;
     }
@@ -45,8 +62,9 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
         if (ha.activeOn(node).isEmpty()) {
             return ha.isMaintenanceRequested(node) ? "is in HA maintenance, and stays there" : "no running HA services";
         }
+        requireNone(HaDrain.obstaclesToLeave(host, ha.activeOn(node), node));
         if (plan.ignoresPreflight()) {
-            return String.join(", ", ha.activeOn(node)) + " may not start elsewhere";
+            return "move " + String.join(", ", ha.activeOn(node)) + " without a preflight";
         }
         Map<String, String> destinations = inspection.destinations(node);
         Map<String, List<String>> moves = new TreeMap<>();
@@ -77,8 +95,9 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
 
     /** Requires that the node could go down now. Only the hooks may run beside workloads that HA does not move. */
     void requireDispensable(String node, RollingStep step) throws IOException {
-        requireIdleNodes(List.of(node), step.takesNodeDown());
+        // The doctor comes first, because the other facts would grow old while it works.
         ClusterInspector.Inspection _ = requireVerified();
+        requireIdleNodes(List.of(node), step.takesNodeDown());
         if (requireSettledHa()
                 .filter(ha ->
                         !ha.isMaintenanceRequested(node) || !ha.activeOn(node).isEmpty())
@@ -156,6 +175,12 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
             }
             if (!chosen.contains(node.name())) {
                 continue;
+            }
+            // The doctor does not know when a replica has caught up, and the next reboot could take the last good one.
+            if (plan.reboots() && plan.after().isEmpty()) {
+                activity.replicas()
+                        .forEach(kind -> obstacles.add(subject + "holds data of " + kind
+                                + "; pass an --after hook that waits until it is in sync again"));
             }
             if (activity.format() < RollingState.FORMAT) {
                 obstacles.add(subject

@@ -56,16 +56,37 @@ public final class RollingOperation {
         EditableCorosyncConf conf = host.etcPve().requireCluster();
         host.etcPve().requireWritable();
         RollingFile.requireNone(host);
+        Optional<String> drained = leftInMaintenance();
         // This node comes last, so that the operator's terminal shows the progress for as long as possible.
-        Comparator<String> ownLast = Comparator.comparing(host.name()::equals);
+        Comparator<String> order = Comparator.comparing((String node) -> !drained.equals(Optional.of(node)))
+                .thenComparing(host.name()::equals);
         RollingPlan plan = request.nodes().isEmpty()
                 ? request.withNodes(conf.nodes().stream()
                         .map(NodelistEntry::name)
-                        .sorted(ownLast)
+                        .sorted(order)
                         .toList())
                 : request;
+        if (drained.isPresent() && !inheritsMaintenance(plan)) {
+            String advice = "the aborted operation has left node '" + drained.get()
+                    + "' in HA maintenance; name it first in --nodes, or run 'ha-manager crm-command node-maintenance disable "
+                    + drained.get() + "'";
+            if (plan.nodes().contains(drained.get())) {
+                throw new OperationException(advice);
+            }
+            console.warn(advice);
+        }
         RollingChecks.requireNoUnfinishedChange(host);
-        return new Preview(plan, new RollingChecks(host, inspector, plan).requireTurnsPossible(plan.nodes()));
+        return new Preview(
+                plan, new RollingChecks(host, inspector, plan).forecasts(plan.nodes(), inheritsMaintenance(plan)));
+    }
+
+    private Optional<String> leftInMaintenance() throws IOException {
+        return file.read().flatMap(RollingState::leftInMaintenance);
+    }
+
+    /** A node that is drained already takes the first turn, so that it can take the services of the others again. */
+    private boolean inheritsMaintenance(RollingPlan plan) throws IOException {
+        return leftInMaintenance().equals(Optional.of(plan.nodes().getFirst()));
     }
 
     /** Starts the operation, and returns at once. */
@@ -77,7 +98,8 @@ public final class RollingOperation {
             RollingFile.requireNone(host);
             RollingChecks.requireNoUnfinishedChange(host);
             state = RollingState.begin(
-                    host.random().nextLong(), preview.plan, host.time().millis());
+                            host.random().nextLong(), preview.plan, host.time().millis())
+                    .owningMaintenance(inheritsMaintenance(preview.plan));
             file.write(state, file.read().map(RollingState::revision).orElse(0L), lock);
         }
         return announced(state);

@@ -45,6 +45,9 @@ public final class RollingRunner {
     /** A service that the master has not begun to move back after three rounds is kept away by a rule. */
     private static final Duration FAILBACK = Duration.ofSeconds(30);
 
+    /** No job is launched later than this after its conditions were checked. */
+    private static final Duration MAX_CHECK_AGE = Duration.ofSeconds(20);
+
     private static final String JOB_RUNS = "waiting for " + RollingJob.UNIT + " or the shutdown";
 
     private final ManagedHost host;
@@ -68,6 +71,7 @@ public final class RollingRunner {
     public void run() throws IOException {
         RollingState state = file.read().orElse(null);
         if (state == null || !host.etcPve().isQuorate()) {
+            unsettledAtNanos = host.time().nanoTime();
             return;
         }
         RollingState next = next(state);
@@ -80,6 +84,11 @@ public final class RollingRunner {
 
     private RollingState next(RollingState state) throws IOException {
         boolean isCurrent = noteRevision(state.revision());
+        if (state.leftInMaintenance().equals(Optional.of(host.name()))
+                && (!isCurrent || hasMaintenanceEnded(state.node()))) {
+            // Any later maintenance is the operator's own, which the next operation must not end.
+            return state.owningMaintenance(false);
+        }
         if (state.status() != Status.RUNNING) {
             return state;
         }
@@ -93,17 +102,20 @@ public final class RollingRunner {
                 .abs();
         if (age.minus(isOwnTurn ? Duration.ZERO : GRACE).toSeconds()
                 > state.plan().timeoutSeconds()) {
-            return state.with(
-                    Status.PAUSED,
-                    ("the step has not finished within " + state.plan().timeoutSeconds() + " s, by the clock of node '"
-                                    + host.name() + "'\n"
-                                    + (isOwnTurn
-                                            ? state.reason()
-                                            : "node '" + state.node()
-                                                    + "' does not report; check it and its quorate-api"))
-                            .strip());
+            String overdue = "the step has not finished within " + state.plan().timeoutSeconds()
+                    + " s, by the clock of node '" + host.name() + "'";
+            String cause = isOwnTurn
+                    ? state.reason()
+                    : "node '" + state.node() + "' does not report; check it and its quorate-api";
+            return state.with(Status.PAUSED, (overdue + '\n' + cause).strip());
         }
         return isOwnTurn ? attempt(state) : state;
+    }
+
+    private boolean hasMaintenanceEnded(String node) throws IOException {
+        return HaDrain.read(host)
+                .filter(ha -> ha.hasQueuedCommands() || ha.isMaintenanceRequested(node))
+                .isEmpty();
     }
 
     /** Returns false if this node has seen a higher revision. */
@@ -150,12 +162,20 @@ public final class RollingRunner {
         };
     }
 
-    private RollingState advanced(RollingState state) {
-        return state.advanced(host.time().millis());
+    private RollingState advanced(RollingState state) throws IOException {
+        RollingState next = state.advanced(host.time().millis());
+        return isNeedlessRestart(next) ? advanced(next) : next;
+    }
+
+    /** Most packages restart their daemons, but the one for Proxmox VE does not while HA is in use. */
+    private boolean isNeedlessRestart(RollingState state) throws IOException {
+        return state.step() == RollingStep.RESTART
+                && !state.plan().command().isEmpty()
+                && !NodeActivity.runsReplacedDaemon(host);
     }
 
     private RollingState check(RollingState state, RollingChecks checks) throws IOException {
-        Map<String, String> _ = checks.requireTurnsPossible(List.of(state.node()));
+        checks.requireTurnPossible(state.node());
         return advanced(state);
     }
 
@@ -171,16 +191,22 @@ public final class RollingRunner {
             return advanced(state);
         }
         if (ha.isMaintenanceRequested(node) || ha.hasQueuedCommands()) {
+            if (ha.obstacles().isEmpty() && !ha.activeOn(node).isEmpty()) {
+                List<String> stuck = HaDrain.obstaclesToLeave(host, ha.activeOn(node), node);
+                if (!stuck.isEmpty()) {
+                    return state.with(Status.PAUSED, RollingChecks.lines(stuck));
+                }
+            }
             List<String> staying = ha.activeOn(node).stream()
                     .map(sid -> sid + " is still on the node")
                     .toList();
             return awaitServices(state, ha, staying, ha.displacedFrom(node).isEmpty() ? Duration.ZERO : SETTLING);
         }
         if (!state.position().ownsMaintenance()) {
-            return state.owningMaintenance();
+            return state.owningMaintenance(true);
         }
         // The operation may have been paused since the first step.
-        Map<String, String> _ = checks.requireTurnsPossible(List.of(node));
+        checks.requireTurnPossible(node);
         request(state, HaRequest.ENABLE_MAINTENANCE, Map.of("node", node));
         return state;
     }
@@ -200,13 +226,8 @@ public final class RollingRunner {
                     && !ha.groupsAwayFrom(node).isEmpty()) {
                 return recallGroups(state, ha, checks);
             }
-            return awaitServices(
-                    state,
-                    ha,
-                    List.of(),
-                    !ha.displacedFrom(node).isEmpty()
-                            ? FAILBACK
-                            : ha.activeOn(node).isEmpty() ? Duration.ZERO : SETTLING);
+            Duration settling = ha.activeOn(node).isEmpty() ? Duration.ZERO : SETTLING;
+            return awaitServices(state, ha, List.of(), ha.displacedFrom(node).isEmpty() ? settling : FAILBACK);
         }
         checks.requireStartable(checks.requireVerified(), ha.displacedFrom(node), node);
         request(state, HaRequest.DISABLE_MAINTENANCE, Map.of("node", node));
@@ -235,7 +256,8 @@ public final class RollingRunner {
         unsettledAtNanos = host.time().nanoTime();
     }
 
-    private RollingState awaitServices(RollingState state, HaDrain ha, List<String> staying, Duration calm) {
+    private RollingState awaitServices(RollingState state, HaDrain ha, List<String> staying, Duration calm)
+            throws IOException {
         if (!ha.failures().isEmpty()) {
             return state.with(Status.PAUSED, RollingChecks.lines(ha.failures()));
         }
@@ -271,6 +293,9 @@ public final class RollingRunner {
         }
         RollingJob job = new RollingJob(host, state);
         if (!job.hasStarted()) {
+            if (isNeedlessRestart(state)) {
+                return advanced(state);
+            }
             // A QDevice that has just connected votes in a whole ring, but would not vote in a smaller one yet.
             if (state.step().takesNodeDown() && !isCalmFor(checks.handoverDelay())) {
                 checks.requireDispensable(state.node(), state.step());
@@ -300,13 +325,16 @@ public final class RollingRunner {
     private void launch(RollingState state, RollingJob job, RollingChecks checks) throws IOException {
         job.prepare();
         checks.requireDispensable(state.node(), state.step());
-        // Waiting for the lock would let the facts grow old.
+        long checkedAtNanos = host.time().nanoTime();
         try (FileAccess.Lock lock = LocalOperationLock.takeIfFree(host)) {
             if (lock != null && replace(state, state.with(Status.RUNNING, JOB_RUNS))) {
                 try {
                     host.etcPve().sync();
                     checks.requireSpareVotes(List.of(state.node()));
-                    job.launch();
+                    // The wait for the cluster-wide lock can take a minute. The next call then checks again.
+                    if (host.time().nanoTime() - checkedAtNanos <= MAX_CHECK_AGE.toNanos()) {
+                        job.launch();
+                    }
                 } catch (IOException e) {
                     RollingState written = file.read().orElse(state);
                     if (written.status() == Status.RUNNING && written.position().equals(state.position())) {
@@ -321,7 +349,7 @@ public final class RollingRunner {
         }
     }
 
-    /** Writes the next state unless somebody has changed the file, and returns whether it has. */
+    /** Writes the next state unless somebody has changed the file, and returns whether it was written. */
     private boolean replace(RollingState expected, RollingState next) throws IOException {
         try (ClusterWideLock lock = file.lock(log)) {
             if (!file.read().equals(Optional.of(expected))) {
@@ -329,7 +357,7 @@ public final class RollingRunner {
             }
             file.write(next, seenRevision, lock);
         }
-        if (next.status() != Status.RUNNING) {
+        if (next.status() != expected.status()) {
             host.logToCluster(next.summary(), log);
         }
         log.print(next.summary() + ": " + next.step().description()

@@ -14,8 +14,12 @@ final class FakeInspection implements ClusterInspector.Inspection {
     /** The nodes on which no service can start. */
     final Set<String> broken = new HashSet<>();
 
+    /** What happens in the cluster while the doctor works. */
+    Runnable meanwhile = () -> {};
+
     @Override
     public List<String> faults() {
+        meanwhile.run();
         return faults;
     }
 

@@ -33,6 +33,9 @@ record FakeProgramRunner(FakeNode node) implements ProgramRunner {
                             ? exit(0, "active\n")
                             : exit(3, "inactive\n");
                 }
+                if (words.contains("--property=MainPID")) {
+                    return exit(0, node.jobs.mainPids.getOrDefault(words.getLast(), 0) + "\n");
+                }
                 if (words.contains("is-system-running")) {
                     return exit(0, "running\n");
                 }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.quorate.host.BootId;
 
@@ -20,6 +22,7 @@ final class FakeRollingJobs {
     final List<String> begun = new ArrayList<>();
 
     final Set<String> failing = new HashSet<>();
+    final Map<String, Integer> mainPids = new HashMap<>();
     Duration commandTime = PHASE;
     Duration bootTime = PHASE;
 

@@ -1,6 +1,7 @@
 package org.quorate.management.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.quorate.management.simulation.OperationScenarios.add;
 import static org.quorate.management.simulation.OperationScenarios.after;
 import static org.quorate.management.simulation.OperationScenarios.withMachine;
@@ -11,6 +12,8 @@ import static org.quorate.management.simulation.RollingScenarios.run;
 import static org.quorate.management.simulation.RollingScenarios.runUntil;
 import static org.quorate.management.simulation.RollingScenarios.start;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -97,16 +100,137 @@ class RollingOperationTest {
         assertThat(ha().nodes.values()).containsExactly(NodeState.ONLINE, NodeState.ONLINE, NodeState.MAINTENANCE);
     }
 
-    @Test
-    void servicesThatHoldEachOtherAreMovedBack() {
+    private void startWithAPair(String properties) {
         ManagerStatus status = ha();
         status.services.put("vm:501", new ServiceEntry(ServiceState.STARTED, "a", "other"));
         write(PveStore.MANAGER_STATUS, ManagerStatusJson.format(status));
-        write("ha/resources.cfg", "vm: 500\n\nvm: 501\n");
+        write("ha/resources.cfg", "vm: 500\n\nvm: 501\n" + properties);
         write("ha/rules.cfg", "resource-affinity: pair\n\taffinity positive\n\tresources vm:500,vm:501\n");
-        succeeds(start(cluster, new RollingPlan(List.of("a"), List.of(), true, "", "", false, true, 600)));
+        succeeds(start(cluster, rebootWithoutPreflight("a")));
+    }
+
+    private static RollingPlan rebootWithoutPreflight(String node) {
+        return new RollingPlan(List.of(node), List.of(), true, "", "", false, true, 600);
+    }
+
+    @Test
+    void servicesThatHoldEachOtherAreMovedBack() {
+        startWithAPair("");
         ends(Status.DONE, "");
         assertThat(ha().servicesOn("a")).containsOnlyKeys("vm:500", "vm:501");
+    }
+
+    @Test
+    void aGroupWithoutFailbackStaysAway() {
+        startWithAPair("\tfailback 0\n");
+        ends(Status.DONE, "");
+        assertThat(ha().servicesOn("a")).isEmpty();
+    }
+
+    private void pinToA() {
+        write("ha/rules.cfg", "node-affinity: pin\n\tnodes a\n\tresources vm:500\n\tstrict 1\n");
+    }
+
+    @Test
+    void aPinnedServiceIsRefusedEvenWithoutThePreflight() {
+        pinToA();
+        refused(
+                start(cluster, rebootWithoutPreflight("a")),
+                "vm:500 cannot leave node 'a' (b: not allowed by the strict rule 'pin'");
+    }
+
+    @Test
+    void aServiceThatIsPinnedDuringTheDrainPausesAtOnce() {
+        succeeds(start(cluster, rebootWithoutPreflight("a")));
+        runUntil(
+                cluster,
+                () -> !cluster.node("a")
+                        .files
+                        .content(EtcPve.ROOT.resolve("ha/crm_commands"))
+                        .isEmpty());
+        pinToA();
+        ManagerStatus status = ha();
+        status.maintenanceRequests.put("a", true);
+        status.nodes.put("a", NodeState.MAINTENANCE);
+        write(PveStore.MANAGER_STATUS, ManagerStatusJson.format(status));
+        write("ha/crm_commands", "");
+        cluster.advance(Duration.ofSeconds(5));
+        assertThat(state().status()).isEqualTo(Status.PAUSED);
+        assertThat(state().reason()).contains("the strict rule 'pin'");
+    }
+
+    private void abortWithADrained() {
+        jobs("a").failing.add("before-0");
+        succeeds(start(cluster, run("a")));
+        ends(Status.JOB_FAILED, "");
+        abort();
+    }
+
+    @Test
+    void theNextOperationEndsTheMaintenanceOfAnAbortedOne() {
+        abortWithADrained();
+        refused(start(cluster, reboot("b", "a")), "name it first in --nodes");
+        succeeds(start(cluster, reboot()));
+        ends(Status.DONE, "");
+        assertThat(state().plan().nodes()).containsExactly("a", "b", "c");
+        assertThat(ha().nodes.values()).containsOnly(NodeState.ONLINE);
+        assertThat(ha().servicesOn("a")).containsKey("vm:500");
+    }
+
+    @Test
+    void aMaintenanceThatTheOperatorBeginsAfterAnAbortStays() {
+        abortWithADrained();
+        write("ha/crm_commands", "disable-node-maintenance a\n");
+        runUntil(cluster, () -> state().leftInMaintenance().isEmpty());
+        write("ha/crm_commands", "enable-node-maintenance a\n");
+        FakeHaMaster.round(cluster);
+        succeeds(start(cluster, reboot("a")));
+        ends(Status.DONE, "");
+        assertThat(ha().isMaintenanceRequested("a")).isTrue();
+    }
+
+    @Test
+    void onlyDaemonsThatAnUpgradeHasReplacedAreRestarted() {
+        cluster.nodes.forEach(node -> node.jobs.mainPids.put("pve-cluster", 7));
+        cluster.node("b").put("/proc/7/exe", "/usr/lib/quorate/run/pmxcfs (deleted)");
+        cluster.node("c").put("/proc/7/exe", "/usr/lib/quorate/run/pmxcfs");
+        succeeds(start(cluster, run("b", "c")));
+        ends(Status.DONE, "");
+        assertThat(jobs("b").begun).containsExactly("before-0", "command-0", "restart-0", "after-0");
+        assertThat(jobs("c").begun).containsExactly("before-0", "command-0", "after-0");
+    }
+
+    @Test
+    void aRebootOfReplicatedStorageNeedsAnAfterHook() {
+        cluster.node("b").put("/proc/net/unix", "0: 2 0 1 1 7 /var/run/ceph/ceph-osd.3.asok\n");
+        cluster.node("c").put("/sys/block/drbd0/size", "8\n");
+        refused(start(cluster, reboot("b")), "'b' holds data of Ceph");
+        refused(start(cluster, reboot("c")), "'c' holds data of DRBD");
+        succeeds(start(cluster, new RollingPlan(List.of(), List.of(), true, "", "wait", false, false, 600)));
+    }
+
+    @Test
+    void aShutdownThatIsScheduledWhileTheDoctorWorksKeepsTheNodeFromActing() {
+        succeeds(start(cluster, reboot("b")));
+        runTo(RollingStep.REBOOT);
+        cluster.inspection.meanwhile = () -> cluster.node("c").put("/run/systemd/shutdown/scheduled", "MODE=reboot");
+        ends(Status.PAUSED, "'c' has a shutdown pending");
+        assertThat(jobs("b").begun).isEmpty();
+    }
+
+    @Test
+    void theConditionsAreCheckedAgainAfterALongWaitForTheLock() throws IOException {
+        cluster = RollingScenarios.THREE.copy();
+        succeeds(start(cluster, reboot("b")));
+        runTo(RollingStep.REBOOT);
+        Path lock = EtcPve.PRIVATE.resolve("lock/rolling");
+        cluster.node("a").files.createDirectory(lock);
+        cluster.after(Duration.ofSeconds(50), () -> {
+            cluster.inspection.faults.add("link 1 is down");
+            assertThatCode(() -> cluster.node("a").files.delete(lock)).doesNotThrowAnyException();
+        });
+        ends(Status.PAUSED, "link 1 is down");
+        assertThat(jobs("b").begun).isEmpty();
     }
 
     @Test
@@ -208,7 +332,7 @@ class RollingOperationTest {
         assertThat(ha().servicesOn("b")).containsKey("vm:500");
         abort();
         cluster.inspection.broken.add("c");
-        succeeds(start(cluster, new RollingPlan(List.of("b"), List.of(), true, "", "", false, true, 600)));
+        succeeds(start(cluster, rebootWithoutPreflight("b")));
         ends(Status.DONE, "");
     }
 

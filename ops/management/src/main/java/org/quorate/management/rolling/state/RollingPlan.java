@@ -56,13 +56,13 @@ public record RollingPlan(
         return !command.isEmpty() ? "run" : reboots ? "reboot" : "restart";
     }
 
-    /** Returns the steps that each node takes. */
+    /** Returns the steps of each node. After a command, only a node with replaced daemons takes the restart. */
     public List<RollingStep> steps() {
         return Stream.of(RollingStep.values())
                 .filter(step -> switch (step) {
                     case BEFORE -> !before.isEmpty();
                     case COMMAND -> !command.isEmpty();
-                    case RESTART -> command.isEmpty() && !reboots;
+                    case RESTART -> !reboots;
                     case REBOOT -> reboots;
                     case AFTER -> !after.isEmpty();
                     case CHECK, DRAIN, VERIFY, RETURN -> true;

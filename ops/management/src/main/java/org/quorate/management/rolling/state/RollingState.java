@@ -58,7 +58,8 @@ public record RollingState(
      * @param turn the index of the current node in the plan
      * @param attempt how often the operator has had the job of this step repeated
      * @param sinceMs when the step began or was resumed, in ms since the epoch
-     * @param ownsMaintenance whether the operation has put the node into HA maintenance, and so has to end that
+     * @param ownsMaintenance whether this operation, or an aborted one before it, has put the node into HA
+     *     maintenance, so that the turn has to end that
      */
     public record Position(int turn, RollingStep step, int attempt, long sinceMs, boolean ownsMaintenance) {}
 
@@ -128,8 +129,14 @@ public record RollingState(
         return new RollingState(id, revision, plan, position, newStatus, newReason, newOutput);
     }
 
-    public RollingState owningMaintenance() {
-        return runningAt(new Position(position.turn, position.step, position.attempt, position.sinceMs, true));
+    public RollingState owningMaintenance(boolean owns) {
+        Position next = new Position(position.turn, position.step, position.attempt, position.sinceMs, owns);
+        return new RollingState(id, revision, plan, next, status, reason, output);
+    }
+
+    /** Returns the node that this operation has left in HA maintenance when it was aborted. */
+    public Optional<String> leftInMaintenance() {
+        return status == Status.ABORTED && position.ownsMaintenance ? Optional.of(node()) : Optional.empty();
     }
 
     /** Returns the state in which this step goes on with a new timeout, and repeats a job that has not succeeded. */
