@@ -88,7 +88,7 @@ final class InProcessPmxcfs implements AutoCloseable {
 
         @Override
         public Optional<ReplicationProgress> progress() {
-            return Optional.of(new ReplicationProgress(SyncMode.SYNCED, 1, "", awaited, 1, awaited));
+            return Optional.of(new ReplicationProgress(SyncMode.SYNCED, 1, "", awaited, false, 1, awaited));
         }
 
         @Override

@@ -310,6 +310,7 @@ public final class GroupReplicator {
                 stalled,
                 reason.text(),
                 reason.nodeIds(),
+                reason.waitsForCorosync(),
                 now - Math.max(lastChange, lastConfiguration),
                 isMember() ? machine.policy().newerFilesOn() : List.of());
     }

@@ -8,6 +8,7 @@ import java.util.List;
  * @param stalledSeconds for how long writes have had to wait without a break; 0 if they need not wait
  * @param reason what they wait for; empty if they need not wait
  * @param awaited the unsigned IDs of the nodes that the reason names
+ * @param waitsForCorosync whether corosync holds the writes up, so that those nodes are not at fault
  * @param unchangedSeconds for how long neither the tree nor the members of the group have changed
  * @param newerFilesOn the unsigned IDs of the absent nodes for which writes wait, because they may have newer files
  */
@@ -16,5 +17,6 @@ public record ReplicationProgress(
         long stalledSeconds,
         String reason,
         List<Integer> awaited,
+        boolean waitsForCorosync,
         long unchangedSeconds,
         List<Integer> newerFilesOn) {}

@@ -12,15 +12,20 @@ import org.quorate.clusterfs.message.CpgProcessId;
  *
  * @param text the explanation for the log
  * @param nodeIds the unsigned IDs of the nodes that the text names
+ * @param waitsForCorosync whether corosync holds the writes up, so that the named nodes are not at fault
  */
-record WaitReason(String text, List<Integer> nodeIds) {
+record WaitReason(String text, List<Integer> nodeIds, boolean waitsForCorosync) {
     private static final String ADVICE = "; check the disk of that node, and restart pmxcfs there";
+
+    WaitReason(String text, List<Integer> nodeIds) {
+        this(text, nodeIds, false);
+    }
 
     static WaitReason by(ReplicationStateMachine machine, ReplicatedState replicatedState) {
         GroupMemberTable members = machine.members();
         List<CpgProcessId> awaited = machine.policy().awaited();
         return switch (machine.mode()) {
-            case START -> new WaitReason("corosync has not admitted this node to the process group yet", List.of());
+            case START -> new WaitReason("corosync has not admitted this node to the process group yet", List.of()).ofCorosync();
             case START_SYNC ->
                 machine.isCollecting()
                         ? naming("no state received from %s" + ADVICE, awaited.isEmpty() ? members.silent() : awaited)
@@ -36,7 +41,7 @@ record WaitReason(String text, List<Integer> nodeIds) {
                     yield naming("no acknowledgement received from %s" + ADVICE, awaited);
                 }
                 if (machine.maySend() || !awaited.isEmpty()) {
-                    yield new WaitReason("corosync is not delivering messages", List.of());
+                    yield new WaitReason("corosync is not delivering messages", List.of()).ofCorosync();
                 }
                 yield members.areAllSynced()
                         ? missing(members.all(), replicatedState.missing(members.all()))
@@ -44,6 +49,10 @@ record WaitReason(String text, List<Integer> nodeIds) {
             }
             case LEAVE, VERSION_ERROR, ERROR -> new WaitReason("this node is not in the process group", List.of());
         };
+    }
+
+    private WaitReason ofCorosync() {
+        return new WaitReason(text, nodeIds, true);
     }
 
     private static WaitReason newerFilesOn(List<Integer> nodes) {
@@ -56,7 +65,7 @@ record WaitReason(String text, List<Integer> nodeIds) {
     private static WaitReason updates(
             ReplicationStateMachine machine, Optional<CpgProcessId> leader, List<CpgProcessId> to) {
         if (leader.filter(machine.self()::equals).isPresent()) {
-            return naming("corosync is not delivering the updates that this node, the leader, sent for %s", to);
+            return naming("corosync is not delivering the updates that this node, the leader, sent for %s", to).ofCorosync();
         }
         return new WaitReason(
                 "%s has not sent all updates for %s%s"

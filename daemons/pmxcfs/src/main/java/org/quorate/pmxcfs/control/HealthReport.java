@@ -34,6 +34,7 @@ final class HealthReport {
             lines.put("unchanged", Long.toString(progress.unchangedSeconds()));
             lines.put("reason", progress.reason());
             lines.put("awaited", ids(progress.awaited()));
+            lines.put("waits-for-corosync", Boolean.toString(progress.waitsForCorosync()));
             lines.put("newer-files-on", ids(progress.newerFilesOn()));
         });
         view.status()

@@ -39,7 +39,10 @@ final class LegacyFaultCodes {
         return failure.contains("; ssh: ");
     }
 
-    /** The QDevice still publishes one code for all failures of TLS, because programs match it. */
+    static boolean waitsForCorosync(String reason) {
+        return reason.startsWith("corosync");
+    }
+
     static boolean distrustsQnetd(String code, String text) {
         return code.equals(QdeviceProblemCodes.TLS_FAILED) && text.contains("issued by another CA");
     }

@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.fact;
 
+import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
@@ -12,6 +13,7 @@ import java.util.List;
  * @param stalledMs for how long writes have had to wait
  * @param reason what they wait for
  * @param awaited the nodes that the reason names
+ * @param waitsForCorosync {@code null} from an older pmxcfs; see {@link #isHeldUpByCorosync}
  * @param refusedVersion the config_version of the corosync.conf that this node has refused or rolled back; otherwise 0
  * @param refusal the reason for that
  * @param newerFilesOn the absent nodes for which writes wait, because they may have newer files
@@ -24,6 +26,7 @@ public record ReplicationFacts(
         long stalledMs,
         String reason,
         List<Long> awaited,
+        @Nullable Boolean waitsForCorosync,
         long refusedVersion,
         String refusal,
         List<Long> newerFilesOn) {
@@ -33,5 +36,10 @@ public record ReplicationFacts(
     /** Returns whether pmxcfs has left the group, and stays out until it is restarted. */
     public boolean hasGivenUp() {
         return mode.endsWith("ERROR");
+    }
+
+    /** Returns whether corosync holds the writes up, so that the awaited nodes are not at fault. */
+    public boolean isHeldUpByCorosync() {
+        return waitsForCorosync != null ? waitsForCorosync : LegacyFaultCodes.waitsForCorosync(reason);
     }
 }

@@ -13,10 +13,18 @@ class PmxcfsHealthQueryTest {
                                 "awaited 2 3\nnewer-files-on 3\nlater x\nmode START_SYNC\nstalled 12\nverdict 7 0badf00d refused no key\nversion 9\n")
                         .replication())
                 .isEqualTo(new ReplicationFacts(
-                        "START_SYNC", 9, "", 0, 12_000, "", List.of(2L, 3L), 7, "no key", List.of(3L)));
+                        "START_SYNC", 9, "", 0, 12_000, "", List.of(2L, 3L), null, 7, "no key", List.of(3L)));
         assertThat(PmxcfsHealthQuery.parse("verdict 7 0badf00d kept\n")
                         .replication()
                         .refusedVersion())
                 .isZero();
+    }
+
+    @Test
+    void theSentenceCountsOnlyWithoutTheCode() {
+        assertThat(List.of("reason corosync is slow", "reason the ring is slow\nwaits-for-corosync true",
+            "reason corosync.conf is locked\nwaits-for-corosync false"))
+            .map(text -> PmxcfsHealthQuery.parse(text).replication().isHeldUpByCorosync())
+            .containsExactly(true, true, false);
     }
 }

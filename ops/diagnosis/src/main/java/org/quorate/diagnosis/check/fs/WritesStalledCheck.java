@@ -63,7 +63,7 @@ public final class WritesStalledCheck extends HealthCheck {
 
     private static void report(DoctorCheckContext exam, RespondingNode node, ReplicationFacts replication) {
         Optional<Long> culprit = replication.awaited().stream()
-                .filter(id -> exam.cluster().answer(id).isPresent())
+                .filter(id -> !replication.isHeldUpByCorosync() && exam.cluster().answer(id).isPresent())
                 .findFirst();
         FindingBuilder finding = exam.report(
                         Severity.FAILURE,
@@ -74,7 +74,7 @@ public final class WritesStalledCheck extends HealthCheck {
                                         .orElse(" on " + node))
                 .because("pmxcfs on " + node.name() + " has waited for "
                         + TextFormatting.duration(replication.stalledMs()) + ": " + replication.reason());
-        if (culprit.isPresent() && !replication.reason().startsWith("corosync")) {
+        if (culprit.isPresent()) {
             finding.suggestFix(
                     "Restart pmxcfs on that node.",
                     CommandRisk.RESTARTS_PMXCFS,

@@ -28,4 +28,15 @@ class WritesStalledCheckTest {
                         .findings())
                 .isEmpty();
     }
+
+    @Test
+    void aNodeToWhichCorosyncDeliversNothingIsNotBlamed() {
+        Finding finding = FakeMounts.cluster()
+                .set(1, "/tree/replication/stalled_ms", 20_000)
+                .set(1, "/tree/replication/awaited", List.of(3))
+                .set(1, "/tree/replication/waits_for_corosync", true)
+                .first(new WritesStalledCheck(), Severity.FAILURE);
+        assertThat(finding.headline()).endsWith("stalled on pvhp1 (node 1)");
+        assertThat(finding.command()).startsWith("journalctl");
+    }
 }
