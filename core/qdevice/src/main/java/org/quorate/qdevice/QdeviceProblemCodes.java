@@ -8,6 +8,9 @@ public final class QdeviceProblemCodes {
     /** The connection has ended between StartTLS and the answer to Init. */
     public static final String TLS_FAILED = "qnetd-tls-failed";
 
+    /** A subcode of {@link #TLS_FAILED}: the CA that the QDevice trusts has not signed qnetd's certificate. */
+    public static final String UNTRUSTED_CERTIFICATE = "untrusted-certificate";
+
     /** The server is no qnetd, or lacks something that the QDevice needs. */
     public static final String QNETD_INCOMPATIBLE = "qnetd-incompatible";
 

@@ -4,11 +4,12 @@ package org.quorate.host;
  * What keeps a daemon from starting or from doing its work, in its own words.
  *
  * @param code the kind of problem, such as {@code port-in-use}. Programs match it, so it never changes.
+ * @param subcode tells apart problems that share a code; empty for most problems, and from an older release
  * @param text one line for the operator, without secrets
  * @param sinceMs when the problem began, in ms since the epoch. A restart that fails with the same code keeps it.
  * @param pid the process that reported it. If another process now runs the service, the problem may be over.
  */
-public record ServiceProblem(String code, String text, long sinceMs, long pid) {
+public record ServiceProblem(String code, String subcode, String text, long sinceMs, long pid) {
     public static final String BAD_ARGUMENTS = "bad-arguments";
     public static final String BAD_CONFIGURATION = "bad-configuration";
     public static final String ALREADY_RUNNING = "already-running";

@@ -1,5 +1,6 @@
 package org.quorate.host;
 
+import java.util.Comparator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * holds the oldest, which is the likeliest cause of the others, unless one says that nothing can be written or that a
  * disk hangs. The methods are thread-safe and cheap to repeat. A separate thread writes the file, and a failure to
  * write is no failure of the daemon, whose log has the problem too.
+ *
+ * <p>Older releases accept nothing else in that file, so a subcode is in the file {@code subcode} next to it. That has
+ * the same line with the subcode in place of the code, and counts only if the rest of the two lines is equal.
  */
 public final class ServiceProblemFile {
     public static final Path DIRECTORY = Path.of("/run/quorate/problems");
@@ -34,6 +38,7 @@ public final class ServiceProblemFile {
     public static final int MAX_TEXT_CHARS = 600;
 
     private static final String NAME = "current";
+    private static final String SUBCODE_NAME = "subcode";
     private static final int MAX_FILE_BYTES = 4096;
     private static final Duration EXIT_WAIT = Duration.ofSeconds(1);
     private static final Pattern LINE = Pattern.compile("1 (\\d{1,18}) (\\d{1,10}) ([a-z0-9-]{1,60}) ([^\n]*)\n");
@@ -76,7 +81,10 @@ public final class ServiceProblemFile {
 
     /** Returns a unit's problem. It is empty if there is none, or if the file is unreadable or of an unknown version. */
     public static Optional<ServiceProblem> read(Path directory, String unit) {
-        return parse(directory.resolve(unit).resolve(NAME));
+        return parse(directory.resolve(unit, NAME)).map(problem -> parse(directory.resolve(unit, SUBCODE_NAME))
+    .filter(sub -> sub.pid() == problem.pid() && sub.sinceMs() == problem.sinceMs() && sub.text().equals(problem.text()))
+    .map(sub -> new ServiceProblem(problem.code(), sub.code(), problem.text(), problem.sinceMs(), problem.pid()))
+    .orElse(problem));
     }
 
     /**
@@ -84,16 +92,21 @@ public final class ServiceProblemFile {
      *
      * @param code up to 60 lowercase letters, digits and hyphens
      */
-    public synchronized void publish(String code, String text) {
+    public void publish(String code, String text) {
+        publish(code, "", text);
+    }
+
+    /** Does the same with a {@link ServiceProblem#subcode}, which is empty or has the form of a code. */
+    public synchronized void publish(String code, String subcode, String text) {
         String line = text.strip().replaceAll("[\\p{Cc}\\s]+", " ");
         line = line.substring(0, Math.min(line.length(), MAX_TEXT_CHARS));
         ServiceProblem before = problems.get(code);
-        if (before == null || !before.text().equals(line)) {
+        if (before == null || !before.text().equals(line) || !before.subcode().equals(subcode)) {
             long sinceMs = before == null ? System.currentTimeMillis() : before.sinceMs();
             problems.put(
                     code,
                     new ServiceProblem(
-                            code, line, sinceMs, ProcessHandle.current().pid()));
+                            code, subcode, line, sinceMs, ProcessHandle.current().pid()));
             writeSoon();
         }
     }
@@ -157,7 +170,7 @@ public final class ServiceProblemFile {
 
     private void writeChanges(Path target) {
         while (true) {
-            Map.Entry<String, ServiceProblem> oldest;
+            ServiceProblem shown;
             synchronized (this) {
                 if (!isChanged) {
                     writer = null;
@@ -165,28 +178,29 @@ public final class ServiceProblemFile {
                 }
                 isChanged = false;
                 hasWritten = true;
-                oldest = problems.entrySet().stream()
-                        .filter(each -> each.getKey().equals(ServiceProblem.CANNOT_WRITE)
-                                || each.getKey().equals(ServiceProblem.DISK_STALLED))
-                        .findFirst()
-                        // Failing alerts cause no other problem, and must not hide one.
-                        .or(() -> problems.entrySet().stream()
-                                .filter(each -> !each.getKey().equals(ServiceProblem.ALERTS_FAILING))
-                                .findFirst())
-                        .map(Map.Entry::copyOf)
-                        .orElse(problems.firstEntry());
+shown = problems.values().stream().min(Comparator.comparingInt(ServiceProblemFile::rank)).orElse(null);
             }
             try {
-                if (oldest == null) {
+                if (shown == null) {
                     Files.deleteIfExists(target.resolve(NAME));
+Files.deleteIfExists(target.resolve(SUBCODE_NAME));
                 } else {
-                    write(target, oldest.getValue());
+                    write(target, shown);
                 }
             } catch (IOException cannotWrite) {
                 // Without the file the doctor quotes the journal, which is better than a problem that is out of date.
                 boolean _ = target.resolve(NAME).toFile().delete();
             }
         }
+    }
+
+    /** A disk can cause any other problem, whereas failing alerts cause none. */
+    private static int rank(ServiceProblem problem) {
+        return switch (problem.code()) {
+            case ServiceProblem.CANNOT_WRITE, ServiceProblem.DISK_STALLED -> -1;
+            case ServiceProblem.ALERTS_FAILING -> 1;
+            default -> 0;
+        };
     }
 
     private static void write(Path directory, ServiceProblem problem) throws IOException {
@@ -199,11 +213,18 @@ public final class ServiceProblemFile {
             Files.createDirectories(directory);
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
-        Path next = directory.resolve(NAME + ".new");
-        Files.write(
-                next,
-                ("1 " + sinceMs + ' ' + problem.pid() + ' ' + problem.code() + ' ' + problem.text() + '\n')
-                        .getBytes(UTF_8));
+        String start = "1 " + sinceMs + ' ' + problem.pid() + ' ';
+        if (problem.subcode().isEmpty()) {
+            Files.deleteIfExists(directory.resolve(SUBCODE_NAME));
+        } else {
+            replace(directory.resolve(SUBCODE_NAME), start + problem.subcode() + ' ' + problem.text());
+        }
+        replace(file, start + problem.code() + ' ' + problem.text());
+    }
+
+    private static void replace(Path file, String line) throws IOException {
+        Path next = file.resolveSibling(NAME + ".new");
+        Files.write(next, (line + '\n').getBytes(UTF_8));
         Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-r--r--"));
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
@@ -217,7 +238,7 @@ public final class ServiceProblemFile {
             Matcher line = LINE.matcher(new String(in.readNBytes(MAX_FILE_BYTES), UTF_8));
             return line.matches()
                     ? Optional.of(new ServiceProblem(
-                            line.group(3), line.group(4), Long.parseLong(line.group(1)), Long.parseLong(line.group(2))))
+                            line.group(3), "", line.group(4), Long.parseLong(line.group(1)), Long.parseLong(line.group(2))))
                     : Optional.empty();
         } catch (IOException goneOrHidden) {
             return Optional.empty();

@@ -46,7 +46,7 @@ class ServiceProblemFileTest {
         ServiceProblemFile.in(directory, "unit").publishBeforeExit("port-in-use", "new");
         assertThat(ServiceProblemFile.read(directory, "unit"))
                 .contains(new ServiceProblem(
-                        "port-in-use", "new", 42, ProcessHandle.current().pid()));
+                        "port-in-use", "", "new", 42, ProcessHandle.current().pid()));
         ServiceProblemFile next = ServiceProblemFile.in(directory, "unit");
         next.started();
         assertThat(read(next)).isEmpty();
@@ -68,5 +68,20 @@ class ServiceProblemFileTest {
         Files.delete(current);
         Files.writeString(current, "2 1 1 code text\n");
         assertThat(ServiceProblemFile.read(directory, "unit")).isEmpty();
+    }
+
+    @Test
+    void aSubcodeLeavesTheFormatAloneAndDoesNotOutliveItsProblem() throws IOException {
+        ServiceProblemFile file = ServiceProblemFile.in(directory, "unit");
+        file.publish("tls", "untrusted", "text");
+        assertThat(read(file).orElseThrow().subcode()).isEqualTo("untrusted");
+        Path current = directory.resolve("unit/current");
+        assertThat(Files.readString(current)).matches("1 \\d+ \\d+ tls text\n");
+
+        // An older release replaces only this file.
+        Files.writeString(current, "1 42 7 tls text\n");
+        assertThat(read(file)).contains(new ServiceProblem("tls", "", "text", 42, 7));
+        file.publish("tls", "text");
+        assertThat(read(file).orElseThrow().subcode()).isEmpty();
     }
 }

@@ -1,5 +1,10 @@
 package org.quorate.qdevice.daemons;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.net.Socket;
+import javax.net.ssl.SSLSocket;
+import org.quorate.qdevice.daemons.certificates.QnetTlsContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,6 +75,9 @@ public final class QdeviceDaemon implements QdeviceDaemonRunner.RunningDaemon, Q
 
     /** The code of the published problem of each qnetd that is not connected. */
     private final Map<Integer, String> disconnected = new HashMap<>();
+
+    /** The servers whose certificate the current attempt has refused. The threads of the connections add to it. */
+    private final Set<Integer> untrusted = ConcurrentHashMap.newKeySet();
 
     public QdeviceDaemon(QdeviceAdvancedSettings advanced, QdeviceEventLoop loop, QdeviceDaemonLog log)
             throws IOException, InvalidSettingException {
@@ -182,14 +190,27 @@ public final class QdeviceDaemon implements QdeviceDaemonRunner.RunningDaemon, Q
 
     @Override
     public QnetConnection connect(int server, QnetConnection.Receiver receiver) {
+        untrusted.remove(server);
         QnetTcpConnection connection = new QnetTcpConnection(
                 loop,
-                plain -> tls.get(server).current().asClient(plain, settings.advanced.text("net_nss_qnetd_cn")),
+                plain -> secure(server, plain),
                 settings.advanced.number("net_initial_msg_receive_size"));
         connection.start(
                 () -> QnetSocketIo.connect(settings.servers.get(server), settings.ipVersion, settings.connectMillis),
                 receiver);
         return connection;
+    }
+
+    private SSLSocket secure(int server, Socket plain) throws IOException {
+        QnetTlsContext context = tls.get(server).current();
+        try {
+            return context.asClient(plain, settings.advanced.text("net_nss_qnetd_cn"));
+        } catch (IOException failed) {
+            if (QnetTlsContext.isUntrustedPeer(failed)) {
+                untrusted.add(server);
+            }
+            throw failed;
+        }
     }
 
     @Override
@@ -237,7 +258,8 @@ public final class QdeviceDaemon implements QdeviceDaemonRunner.RunningDaemon, Q
     @Override
     public void onDisconnected(int server, String code, String text) {
         withdraw(disconnected.put(server, code));
-        log.problems().publish(code, text);
+        boolean isUntrusted = code.equals(QdeviceProblemCodes.TLS_FAILED) && untrusted.contains(server);
+log.problems().publish(code, isUntrusted ? QdeviceProblemCodes.UNTRUSTED_CERTIFICATE : "", text);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.fact;
 
+import org.quorate.qdevice.QdeviceProblemCodes;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,12 +41,13 @@ public record UnitDetails(
      * The problem that one of Quorate's daemons has published.
      *
      * @param code one of those of {@code ServiceProblem}, or that of a newer release
+     * @param subcode tells apart problems that share a code; empty for most problems, and from an older release
      * @param hasExited whether the process that published it is gone
      */
-    public record Problem(String code, String text, long ageMs, boolean hasExited) {
+    public record Problem(String code, String subcode, String text, long ageMs, boolean hasExited) {
         /** Returns whether the QDevice has refused qnetd's certificate. */
         public boolean distrustsQnetd() {
-            return LegacyFaultCodes.distrustsQnetd(code, text);
+            return subcode.isEmpty() ? LegacyFaultCodes.distrustsQnetd(code, text) : subcode.equals(QdeviceProblemCodes.UNTRUSTED_CERTIFICATE);
         }
     }
 

@@ -64,6 +64,6 @@ public final class FakeServices {
                 .set(1, "/units/0/state", "activating")
                 .set(1, "/units/0/age_ms", 300)
                 .set(1, "/services/units/pve-cluster/restarts", 18)
-                .set(1, "/services/units/pve-cluster/problem", new UnitDetails.Problem(code, text, 60_000, true));
+                .set(1, "/services/units/pve-cluster/problem", new UnitDetails.Problem(code, "", text, 60_000, true));
     }
 }

@@ -34,7 +34,7 @@ class LegacyFaultCodesTest {
         assertThat(failure("refused; ssh: denied", NodeQueryResult.class).sshFailed())
                 .isTrue();
         assertThat(new UnitDetails.Problem(
-                                "qnetd-tls-failed", "The peer's certificate was issued by another CA", 0, false)
+                                "qnetd-tls-failed", "", "The peer's certificate was issued by another CA", 0, false)
                         .distrustsQnetd())
                 .isTrue();
     }

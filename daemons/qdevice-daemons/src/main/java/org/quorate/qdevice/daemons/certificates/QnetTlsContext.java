@@ -95,6 +95,11 @@ public final class QnetTlsContext {
         return tls;
     }
 
+    /** Returns whether a handshake has failed because this end does not trust the peer's certificate. */
+    public static boolean isUntrustedPeer(IOException failure) {
+        return failure.getCause() instanceof CertificateException;
+    }
+
     public static Optional<X509Certificate> peerOf(SSLSocket tls) {
         try {
             return Optional.of((X509Certificate) tls.getSession().getPeerCertificates()[0]);

@@ -49,7 +49,8 @@ class CertificateEnrollmentTest {
             QdeviceCertificateStore node = new QdeviceCertificateStore(new NssDatabase(work.resolve("node")));
             assertThatThrownBy(() -> CertificateEnrollment.redeem(
                             new QnetdInvitation("lab", server.address, "0".repeat(64), invitation.secret()), node))
-                    .hasMessageContaining("issued by another CA");
+                    .hasMessageContaining("issued by another CA")
+.matches(failure -> QnetTlsContext.isUntrustedPeer((IOException) failure));
             CertificateEnrollment.redeem(invitation, node);
 
             QnetTlsContext member = node.store().open(OWN, false);

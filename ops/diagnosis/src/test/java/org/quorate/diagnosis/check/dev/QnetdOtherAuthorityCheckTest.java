@@ -53,4 +53,14 @@ class QnetdOtherAuthorityCheckTest {
         Finding finding = cluster.facts.first(new QnetdOtherAuthorityCheck(), Severity.WARNING);
         assertThat(finding.advice()).contains("Copy the certificate store from pvhp1");
     }
+
+    @Test
+    void theSubcodeStandsInForAnUnfinishedHandshake() {
+        cluster.cut(0, Outcome.ANSWERED, 2)
+                .says(2, "qnetd-tls-failed", "in any words")
+                .facts
+                .set(2, "/services/units/corosync-qdevice/problem/subcode", "untrusted-certificate")
+                .set(2, "/device/servers/0/probe/certificate", null);
+        assertThat(cluster.facts.first(new QnetdOtherAuthorityCheck(), Severity.WARNING).headline()).contains("another CA");
+    }
 }

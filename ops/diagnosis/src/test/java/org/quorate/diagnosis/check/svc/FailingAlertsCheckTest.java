@@ -16,7 +16,7 @@ class FailingAlertsCheckTest {
                 .set(
                         1,
                         "/services/units/quorate-api/problem",
-                        new UnitDetails.Problem("alerts-failing", error, 9, false));
+                        new UnitDetails.Problem("alerts-failing", "", error, 9, false));
         assertThat(cluster.first(new FailingAlertsCheck(), Severity.WARNING).evidence())
                 .containsExactly(error);
         assertThat(cluster.report().findings()).hasSize(1);

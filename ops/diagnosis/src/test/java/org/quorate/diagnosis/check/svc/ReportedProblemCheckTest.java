@@ -15,7 +15,7 @@ class ReportedProblemCheckTest {
                 .set(
                         1,
                         "/services/units/pve-cluster/problem",
-                        new UnitDetails.Problem("cannot-write", "Input/output error", 9, false))
+                        new UnitDetails.Problem("cannot-write", "", "Input/output error", 9, false))
                 .first(new ReportedProblemCheck(), Severity.FAILURE);
         assertThat(finding.headline()).isEqualTo("pve-cluster on pvhp1 (node 1) reports: Input/output error");
     }
@@ -26,7 +26,7 @@ class ReportedProblemCheckTest {
                         .set(
                                 1,
                                 "/services/units/pve-cluster/problem",
-                                new UnitDetails.Problem("corosync-unreachable", "refused", 900, false))
+                                new UnitDetails.Problem("corosync-unreachable", "", "refused", 900, false))
                         .report()
                         .findings())
                 .isEmpty();
