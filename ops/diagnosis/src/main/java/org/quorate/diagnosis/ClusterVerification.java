@@ -1,5 +1,6 @@
 package org.quorate.diagnosis;
 
+import org.quorate.diagnosis.finding.DoctorCheckStage;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +27,13 @@ public final class ClusterVerification {
 
     /** Returns a sentence for each failure, each malfunction, and each node whose facts are missing. */
     public static List<String> faults(ClusterFacts cluster) {
-        // The rolling operation that asks must not excuse the faults of its own node.
+        // No change that is in progress may excuse a fault, least of all the rolling operation that asks.
         List<HealthCheck> checks = Doctor.checks().stream()
-                .filter(check -> !(check instanceof RollingInProgressCheck))
+                .filter(check -> check.stage() != DoctorCheckStage.TRANSITION)
                 .toList();
         DoctorCheckContext.Result result = DoctorCheckContext.run(checks, cluster, false, ZoneId.systemDefault());
         List<String> faults = new ArrayList<>(result.failures());
-        Acknowledgements.of(cluster).apply(result.findings()).stream()
+        result.findings().stream()
                 .filter(finding -> finding.severity() == Severity.FAILURE)
                 .forEach(finding -> faults.add(finding.headline() + " (" + finding.code() + "); see 'quorate doctor'"));
         cluster.answers().stream()

@@ -32,4 +32,10 @@ class ClusterVerificationTest {
             assertThat(ClusterVerification.faults(cluster.facts())).anyMatch(fault -> fault.contains("lacks facts"));
         }
     }
+
+    @Test
+    void aChangeInProgressExcusesNoFailure() {
+        FakeClusterFacts cluster = new FakeClusterFacts(3).out(2).late(2).set(1, "/tree/changing", true);
+        assertThat(ClusterVerification.faults(cluster.facts())).anyMatch(fault -> fault.contains("QR-NODE-004"));
+    }
 }

@@ -78,9 +78,10 @@ public final class DoctorCheckContext {
     }
 
     private List<Finding> findings() {
-        boolean isInTransition = drafts.stream().anyMatch(FindingBuilder::isTransition);
-        drafts.removeIf(
-                draft -> isInTransition && draft.needsSettling && draft.check.stage() != DoctorCheckStage.CONSEQUENCE);
+        List<FindingBuilder> transitions = drafts.stream().filter(FindingBuilder::isTransition).toList();
+        Predicate<FindingBuilder> isPremature = draft -> transitions.stream().anyMatch(draft::mustWaitFor);
+        drafts.removeIf(isPremature.and(draft -> draft.check.stage() != DoctorCheckStage.CONSEQUENCE));
+
         // A note leaves the status as it is, so it could hide a failure. During a transition the status is unknown.
         CauseGraph.Faults causes = graph.findCauses(Stream.concat(
                         drafts.stream()
@@ -93,13 +94,13 @@ public final class DoctorCheckContext {
             describe(group, each -> !causes.contains(each) && !each.isInference);
         }
         List<FindingBuilder> ranked = new ReportAssembly(causes, drafts).assemble();
-        boolean showsConsequences = !isInTransition
-                || ranked.stream().anyMatch(draft -> draft.severity == Severity.FAILURE && !draft.needsSettling);
+        boolean showsConsequences = ranked.stream().anyMatch(draft -> draft.severity == Severity.FAILURE && !isPremature.test(draft));
+        FixPreconditions preconditions = new FixPreconditions(cluster);
         Optional<HaCommandReview> review = HaOverview.of(cluster).map(HaCommandReview::new);
         return ranked.stream()
-                .filter(draft -> showsConsequences || !draft.needsSettling)
+                .filter(draft -> showsConsequences || !isPremature.test(draft))
                 .map(draft ->
-                        new FixPreconditions(cluster).apply(draft.finish(), !draft.observation.subjects.isEmpty()))
+                        preconditions.apply(draft.finish(), !draft.observation.subjects.isEmpty()))
                 .map(finding -> review.map(ha -> ha.apply(finding)).orElse(finding))
                 .toList();
     }

@@ -26,7 +26,7 @@ public final class FindingBuilder {
     /** The stage by which the finding is ranked. */
     DoctorCheckStage rank;
 
-    boolean needsSettling;
+    private boolean needsSettling;
 
     private final long node;
     private final String headline;
@@ -35,6 +35,9 @@ public final class FindingBuilder {
     private String command = "";
     private String risk = "";
     private @Nullable String replacedFix;
+
+    /** The only node that this transition disturbs; 0 if it can disturb all. */
+    private long disturbedNode;
 
     FindingBuilder(HealthCheck check, Severity severity, long node, String headline) {
         this.check = check;
@@ -78,6 +81,12 @@ public final class FindingBuilder {
      */
     public FindingBuilder onlyWhenSettled() {
         needsSettling = true;
+        return this;
+    }
+
+    /** Says that this transition disturbs only one node, so that a fault of another one need not wait for its end. */
+    public FindingBuilder disturbsOnly(long id) {
+        disturbedNode = id;
         return this;
     }
 
@@ -128,6 +137,15 @@ public final class FindingBuilder {
 
     boolean isTransition() {
         return check.stage() == DoctorCheckStage.TRANSITION;
+    }
+
+    /** Returns whether the finding means nothing during this transition. Risks depend on the state of all nodes. */
+    boolean mustWaitFor(FindingBuilder transition) {
+        boolean isFaultOfOtherNode = transition.disturbedNode != 0
+                && node != 0
+                && node != transition.disturbedNode
+                && check.stage().compareTo(DoctorCheckStage.CONSEQUENCE) < 0;
+        return needsSettling && !isFaultOfOtherNode;
     }
 
     /** Bases the finding on those observations of its group that are at the nodes, units or paths that it names. */

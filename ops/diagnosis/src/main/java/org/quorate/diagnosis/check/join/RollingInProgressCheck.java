@@ -32,10 +32,10 @@ public final class RollingInProgressCheck extends HealthCheck {
                                     Severity.NOTE, 0, "a rolling " + rolling.action() + " is at " + rolling.position())
                             .because(rolling.reason().lines().toList());
                     exam.cluster().answers().stream()
-                            .filter(node ->
-                                    node.name().equals(rolling.node()) && DISRUPTIVE_STEPS.contains(rolling.step()))
-                            .forEach(node -> explainDowntime(note, node.id()));
-                    note.suggestFix(
+                            .filter(node -> node.name().equals(rolling.node()))
+.forEach(node -> { note.disturbsOnly(node.id());
+if (DISRUPTIVE_STEPS.contains(rolling.step())) { explainDowntime(note, node.id()); } });
+note.suggestFix(
                             "Wait until it has finished.",
                             CommandRisk.ONLY_READS,
                             exam.commands().quorate("rolling status"));

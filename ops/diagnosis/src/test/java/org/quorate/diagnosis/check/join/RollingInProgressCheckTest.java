@@ -40,4 +40,11 @@ class RollingInProgressCheckTest {
                         at("verify", false, 1000).noEngine(3).facts()))
                 .anyMatch(fault -> fault.contains("(QR-"));
     }
+
+    @Test
+    void aCorosyncThatHangsOnAnotherNodeIsNamed() {
+        assertThat(at("drain", false, 1000).out(2).late(2).report().findings())
+                .extracting(Finding::code)
+                .startsWith("QR-NODE-004");
+    }
 }
