@@ -22,15 +22,21 @@ public enum HaUse {
         return tree == null || node.isTreeWritable() || tree.state() == PmxcfsFacts.State.READ_ONLY ? UNUSED : UNKNOWN;
     }
 
-    /** Returns what the nodes know together. They have the same files, so one that can read them suffices. */
+    /** Returns what the nodes know together. Another node can rule HA out only if it has the current files. */
     public static HaUse of(ClusterFacts cluster) {
-        List<RespondingNode> nodes = Stream.concat(Stream.of(cluster.own()), cluster.nodes().stream())
-                .toList();
-        if (nodes.stream().anyMatch(node -> of(node.facts()) == USED)) {
+        RespondingNode own = cluster.own();
+        if (Stream.concat(Stream.of(own), cluster.nodes().stream()).anyMatch(node -> of(node.facts()) == USED)) {
             return USED;
         }
-        return nodes.stream().anyMatch(node -> of(node.facts()) == UNUSED || cluster.doesWithoutPmxcfs(node))
-                ? UNUSED
-                : UNKNOWN;
+        boolean isRuledOut = of(own.facts()) == UNUSED
+                || cluster.doesWithoutPmxcfs(own)
+                || cluster.proven().nodes().stream().map(RespondingNode::facts)
+                     .anyMatch(node -> hasCurrentFiles(node) && of(node) == UNUSED);
+        return isRuledOut ? UNUSED : UNKNOWN;
+    }
+
+    private static boolean hasCurrentFiles(NodeFacts node) {
+        PmxcfsFacts tree = node.tree();
+        return tree != null && node.isTreeWritable() && !tree.isLocal();
     }
 }

@@ -30,10 +30,8 @@ public final class NodeListMismatchCheck extends HealthCheck {
                 NodeMismatch.aboutConf(exam, conf -> entries(conf).toString())) {
             if (whole.model().facts().written().nodes().stream()
                     .noneMatch(each -> each.name().equals(whole.node().name()))) {
-                exam.reportCause(whole.node(), whole.node() + " is not in the node list of " + whole.model())
+                whole.report(exam, AffectedComponent.Setting.NODE_LIST.of(whole.node().id()), whole.node() + " is not in the node list of " + whole.model())
                         .because("the node was removed, or the other nodes have not learned of its join")
-                        .about(AffectedComponent.Setting.NODE_LIST.of(
-                                whole.node().id()))
                         .suggestFix(
                                 "If the node was removed, run 'quorate pvecm leave' on it to make it a standalone machine.");
                 continue;

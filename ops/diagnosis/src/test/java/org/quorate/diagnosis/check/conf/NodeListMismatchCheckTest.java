@@ -18,4 +18,13 @@ class NodeListMismatchCheckTest {
         assertThat(finding.headline()).contains("a different node list");
         assertThat(finding.command()).isEqualTo(FakeClusterFacts.confOf1To3(""));
     }
+
+    @Test
+    void noNodeIsToldToLeaveWhileTheDecidingListIsUnknown() {
+        fakeClusterFacts.file(1, "nodelist.node.1.name", "other").file(1, "totem.config_version", "4").silent(3);
+        assertThat(fakeClusterFacts.report().findings())
+                .filteredOn(finding -> finding.headline().contains("is not in the node list"))
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.advice()).startsWith("Either node may be"));
+    }
 }

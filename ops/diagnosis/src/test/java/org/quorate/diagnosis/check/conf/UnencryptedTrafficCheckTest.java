@@ -18,4 +18,12 @@ class UnencryptedTrafficCheckTest {
         assertThat(finding.headline()).contains("neither encrypted");
         assertThat(finding.command()).isEmpty();
     }
+
+    @Test
+    void aNodeThatIsOutDoesNotSpeakForTheCluster() {
+        assertThat(fakeClusterFacts.conf(1, "totem.crypto_hash", "none").out(1).report().findings())
+                .extracting(Finding::code)
+                .contains("QR-CONF-005")
+                .doesNotContain(new UnencryptedTrafficCheck().code());
+    }
 }
