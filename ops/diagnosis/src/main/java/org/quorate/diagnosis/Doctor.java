@@ -61,11 +61,11 @@ public final class Doctor {
 
     /** Does the same, and states times in this zone. */
     static DoctorReport examine(ClusterFacts cluster, boolean everyNodeMustAnswer, ZoneId zone) {
-        List<String> failures = new ArrayList<>();
-        List<Finding> all = runChecks(cluster, everyNodeMustAnswer, zone, failures);
+        DoctorCheckContext.Result result = DoctorCheckContext.run(checks(), cluster, everyNodeMustAnswer, zone);
+        List<Finding> all = result.findings();
         List<String> unknown = unknown(cluster);
-        unknown.addAll(failures);
-        boolean isVerified = failures.isEmpty()
+        unknown.addAll(result.failures());
+        boolean isVerified = result.failures().isEmpty()
                 && isVerified(cluster)
                 && all.stream()
                         .noneMatch(
@@ -96,13 +96,6 @@ public final class Doctor {
                         .allMatch(NodeVerification::isPossible);
     }
 
-    private static List<Finding> runChecks(
-            ClusterFacts cluster, boolean everyNodeMustAnswer, ZoneId zone, List<String> failures) {
-        DoctorCheckContext.Result result = DoctorCheckContext.run(checks(), cluster, everyNodeMustAnswer, zone);
-        failures.addAll(result.failures());
-        return result.findings();
-    }
-
     /**
      * Withholds all advice that the checks would not give without the unproven answers. An impostor can then cause a false alarm, but
      * can neither hide a finding nor choose what root is told to do.
@@ -116,7 +109,7 @@ public final class Doctor {
         if (unproven.isEmpty()) {
             return findings;
         }
-        List<Finding> proven = runChecks(cluster.proven(), everyNodeMustAnswer, zone, new ArrayList<>());
+        List<Finding> proven = DoctorCheckContext.run(checks(), cluster.proven(), everyNodeMustAnswer, zone).findings();
         String caution = TextFormatting.printable(
                 "No fix is suggested, because this finding depends on the unauthenticated answer of "
                         + TextFormatting.all(unproven) + ". Log in there, and run 'quorate doctor' as root.");

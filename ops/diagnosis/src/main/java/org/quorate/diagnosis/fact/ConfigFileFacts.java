@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.fact;
 
+import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -23,4 +25,27 @@ public record ConfigFileFacts(
         String keyFingerprint,
         List<String> unknownKeys) {
     public static final int MAX_UNKNOWN_KEYS = 8;
+
+    /** Returns a phrase for each id, name or address that the node list contains twice. */
+    public List<String> duplicates() {
+        Map<String, String> owners = new HashMap<>();
+        List<String> twice = new ArrayList<>();
+        for (CorosyncSettings.ConfiguredNode configuredNode : settings.nodes()) {
+            List<String> marks = new ArrayList<>(List.of("the name " + configuredNode.name()));
+            if (configuredNode.id() != 0) {
+                marks.add("the id " + configuredNode.id());
+            }
+            configuredNode.addresses().forEach((link, name) -> {
+                String numeric = resolved.getOrDefault(name, "");
+                marks.add("the address " + (numeric.isEmpty() ? name : numeric) + " on link " + link);
+            });
+            for (String mark : marks) {
+                String owner = owners.putIfAbsent(mark, configuredNode.name());
+                if (owner != null) {
+                    twice.add(mark + " twice: for " + owner + " and " + configuredNode.name());
+                }
+            }
+        }
+        return twice;
+    }
 }

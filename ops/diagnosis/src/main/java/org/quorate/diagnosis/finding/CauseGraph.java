@@ -44,7 +44,7 @@ final class CauseGraph {
     }
 
     /** Returns the components of which each one alone can make this one fail. */
-    List<AffectedComponent> causesOf(AffectedComponent effect) {
+    private List<AffectedComponent> causesOf(AffectedComponent effect) {
         long id = effect.node();
         return switch (effect.part()) {
             case MACHINE,
@@ -261,7 +261,7 @@ final class CauseGraph {
         }
 
         /** Returns the observations at a component, and at all that it depends on. */
-        Set<Observation> reaching(AffectedComponent effect, Predicate<Observation> counts) {
+        private Set<Observation> reaching(AffectedComponent effect, Predicate<Observation> counts) {
             Set<Observation> found = new HashSet<>();
             Set<AffectedComponent> visited = new HashSet<>();
             Deque<AffectedComponent> queue = new ArrayDeque<>(List.of(effect));

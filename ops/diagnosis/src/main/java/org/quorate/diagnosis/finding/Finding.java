@@ -59,7 +59,7 @@ public record Finding(
     }
 
     Finding withRisk(String otherRisk) {
-        return new Finding(code, severity, stage, node, headline, evidence, advice, command, otherRisk, symptoms);
+        return withFix(advice, command, otherRisk);
     }
 
     public Finding withFix(String otherAdvice, String otherCommand, String otherRisk) {
@@ -68,6 +68,6 @@ public record Finding(
     }
 
     public Finding withoutCommand(String otherAdvice) {
-        return new Finding(code, severity, stage, node, headline, evidence, otherAdvice, "", "", symptoms);
+        return withFix(otherAdvice, "", "");
     }
 }

@@ -127,7 +127,7 @@ public record NodeMismatch(RespondingNode node, String value, RespondingNode mod
         ConfigFileFacts conf = facts.conf();
         return conf != null
                 && !facts.hasForeignConf()
-                && ((conf.refusal().isEmpty() && duplicates(conf).isEmpty())
+                && ((conf.refusal().isEmpty() && conf.duplicates().isEmpty())
                         || (facts.isQuorate()
                                 && facts.written().differences(facts.settings()).isEmpty()));
     }
@@ -178,28 +178,5 @@ public record NodeMismatch(RespondingNode node, String value, RespondingNode mod
                 exam.commands().riskOfTakeConf(node, model),
                 exam.commands().takeConf(node, model));
         return findingBuilder;
-    }
-
-    /** Returns a phrase for each id, name or address that the node list contains twice. */
-    public static List<String> duplicates(ConfigFileFacts conf) {
-        Map<String, String> owners = new HashMap<>();
-        List<String> twice = new ArrayList<>();
-        for (CorosyncSettings.ConfiguredNode configuredNode : conf.settings().nodes()) {
-            List<String> marks = new ArrayList<>(List.of("the name " + configuredNode.name()));
-            if (configuredNode.id() != 0) {
-                marks.add("the id " + configuredNode.id());
-            }
-            configuredNode.addresses().forEach((link, name) -> {
-                String numeric = conf.resolved().getOrDefault(name, "");
-                marks.add("the address " + (numeric.isEmpty() ? name : numeric) + " on link " + link);
-            });
-            for (String mark : marks) {
-                String owner = owners.putIfAbsent(mark, configuredNode.name());
-                if (owner != null) {
-                    twice.add(mark + " twice: for " + owner + " and " + configuredNode.name());
-                }
-            }
-        }
-        return twice;
     }
 }

@@ -77,7 +77,7 @@ final class AddressOwnerProbe {
         }
         AddressOwnerProbe probe = new AddressOwnerProbe(macs);
         own.forEach(each -> probe.questions.add(new Question(
-                NetworkPath.device(each.interfaceName()), each.address().withScope(0))));
+                each.device(), each.address().withScope(0))));
         probe.ask(false, deadline);
         probe.ask(true, deadline);
         // Another interface of this node in the same network answers too, even if it has no address.
@@ -122,7 +122,7 @@ final class AddressOwnerProbe {
     private void send(PacketSocket socket, Question question) {
         String mac = macs.getOrDefault(question.device, "");
         InterfaceAddress sender = ownAddresses.stream()
-                .filter(each -> NetworkPath.device(each.interfaceName()).equals(question.device))
+                .filter(each -> each.device().equals(question.device))
                 .filter(each ->
                         !question.address.isV6() || each.address().toString().startsWith("fe80:"))
                 .findFirst()

@@ -28,13 +28,9 @@ record NetworkPath(long node, int link, IpAddress from, IpAddress to, long port,
         return link == QNETD;
     }
 
-    /** Returns the interface to which an address label such as {@code eth0:1} belongs. */
-    static String device(String label) {
-        return label.split(":", -1)[0];
-    }
-
+    /** Returns the interface without the label that an address can have, as in {@code eth0:1}. */
     String device() {
-        return device(adapter);
+        return adapter.split(":", -1)[0];
     }
 
     /** Returns the option of {@code ip} for the path's address family. */

@@ -25,7 +25,7 @@ public final class DuplicateNodeCheck extends HealthCheck {
     public void examine(DoctorCheckContext exam) {
         for (RespondingNode node : exam.nodes()) {
             ConfigFileFacts conf = node.facts().conf();
-            List<String> twice = conf == null ? List.of() : NodeMismatch.duplicates(conf);
+            List<String> twice = conf == null ? List.of() : conf.duplicates();
             if (!twice.isEmpty()) {
                 FindingBuilder findingBuilder = exam.reportCause(
                                 node, "corosync.conf on " + node + " contains " + twice.getFirst())
@@ -35,7 +35,7 @@ public final class DuplicateNodeCheck extends HealthCheck {
                         exam,
                         node,
                         findingBuilder,
-                        other -> NodeMismatch.duplicates(other).isEmpty());
+                        other -> other.duplicates().isEmpty());
             }
         }
     }
