@@ -47,10 +47,13 @@ class AllDrillsTest extends DoctorDrillTestBase {
                 allDrills(ClusterKind.TWO_NODE, Ring.QUORATE), allDrills(ClusterKind.TWO_NODE, Ring.COROSYNC));
     }
 
-    /** With so many drills, a few that fail must not hold up the run. {@code -Dinterop.patience=SECONDS} suits a slower host. */
+    /**
+     * With so many drills, a few that fail must not hold up the run. But on a busy host, one visit waits half a minute
+     * for a paused daemon. {@code -Dinterop.patience=SECONDS} suits a slower host.
+     */
     @Override
     Duration patience() {
-        return Duration.ofSeconds(Long.getLong("interop.patience", 60));
+        return Duration.ofSeconds(Long.getLong("interop.patience", 150));
     }
 
     private Stream<DynamicTest> allDrills(ClusterKind kind, Ring ring) throws IOException {

@@ -60,7 +60,7 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
         StringJoiner members = new StringJoiner(",", "{\"nodelist\":{", "}}");
         for (BootedMachine other : List.of(two, three)) {
             String hostKey =
-                    other.output("echo '" + key + "' >~/.ssh/authorized_keys; cat /etc/ssh/ssh_host_rsa_key.pub");
+                    other.output("mkdir -p ~/.ssh; echo '" + key + "' >~/.ssh/authorized_keys; cat /etc/ssh/ssh_host_rsa_key.pub");
             one.output("mkdir -p /etc/pve/nodes/%1$s; echo '%1$s %2$s' >/etc/pve/nodes/%1$s/ssh_known_hosts"
                     .formatted(other, hostKey));
             members.add("\"%s\":{\"ip\":\"%s\"}".formatted(other, other.address(0)));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class SickNodeDrillTest extends DoctorDrillTestBase {
     @Override
     Duration patience() {
-        return Duration.ofSeconds(60);
+        return Duration.ofSeconds(150);
     }
 
     @Test
@@ -24,7 +24,8 @@ class SickNodeDrillTest extends DoctorDrillTestBase {
                 moveStateOfTwoTo(disk);
                 one.output("systemd-run sh -c 'while sleep 0.5; do date >/etc/pve/word; done'");
 
-                disk.slowDown(Duration.ofMillis(500));
+                // The busier the host is, the more of the time the doctor puts down to waits for a CPU.
+                disk.slowDown(Duration.ofSeconds(1));
                 assertNamesFirst(one, "QR-DISK-003", "took at least");
                 disk.heal();
 

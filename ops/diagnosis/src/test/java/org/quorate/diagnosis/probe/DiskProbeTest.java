@@ -18,7 +18,8 @@ class DiskProbeTest {
         DiskProbe probe = new DiskProbe(Duration.ZERO);
         ProbeDeadline deadline = ProbeDeadline.of(Duration.ofMinutes(1));
         List<DiskFacts> first = probe.read(List.of(directory), true, deadline);
-        assumeTrue(first.getFirst().syncMs() < 500, "the disk of this machine is healthy");
+        long syncMs = first.getFirst().syncMs();
+assumeTrue(syncMs >= 0 && syncMs < 500, "the disk of this machine is healthy");
         // A write test ends by deleting this file.
         Path marker = Files.createFile(directory.resolve(".doctor"));
 
