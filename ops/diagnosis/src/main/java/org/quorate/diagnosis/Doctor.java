@@ -109,7 +109,8 @@ public final class Doctor {
         if (unproven.isEmpty()) {
             return findings;
         }
-        List<Finding> proven = DoctorCheckContext.run(checks(), cluster.proven(), everyNodeMustAnswer, zone).findings();
+        List<Finding> proven = DoctorCheckContext.run(checks(), cluster.proven(), everyNodeMustAnswer, zone)
+                .findings();
         String caution = TextFormatting.printable(
                 "No fix is suggested, because this finding depends on the unauthenticated answer of "
                         + TextFormatting.all(unproven) + ". Log in there, and run 'quorate doctor' as root.");

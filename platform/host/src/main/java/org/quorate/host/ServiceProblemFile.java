@@ -1,6 +1,5 @@
 package org.quorate.host;
 
-import java.util.Comparator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
@@ -11,8 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.regex.Matcher;
@@ -81,10 +80,14 @@ public final class ServiceProblemFile {
 
     /** Returns a unit's problem. It is empty if there is none, or if the file is unreadable or of an unknown version. */
     public static Optional<ServiceProblem> read(Path directory, String unit) {
-        return parse(directory.resolve(unit, NAME)).map(problem -> parse(directory.resolve(unit, SUBCODE_NAME))
-    .filter(sub -> sub.pid() == problem.pid() && sub.sinceMs() == problem.sinceMs() && sub.text().equals(problem.text()))
-    .map(sub -> new ServiceProblem(problem.code(), sub.code(), problem.text(), problem.sinceMs(), problem.pid()))
-    .orElse(problem));
+        return parse(directory.resolve(unit, NAME))
+                .map(problem -> parse(directory.resolve(unit, SUBCODE_NAME))
+                        .filter(sub -> sub.pid() == problem.pid()
+                                && sub.sinceMs() == problem.sinceMs()
+                                && sub.text().equals(problem.text()))
+                        .map(sub -> new ServiceProblem(
+                                problem.code(), sub.code(), problem.text(), problem.sinceMs(), problem.pid()))
+                        .orElse(problem));
     }
 
     /**
@@ -106,7 +109,11 @@ public final class ServiceProblemFile {
             problems.put(
                     code,
                     new ServiceProblem(
-                            code, subcode, line, sinceMs, ProcessHandle.current().pid()));
+                            code,
+                            subcode,
+                            line,
+                            sinceMs,
+                            ProcessHandle.current().pid()));
             writeSoon();
         }
     }
@@ -178,12 +185,14 @@ public final class ServiceProblemFile {
                 }
                 isChanged = false;
                 hasWritten = true;
-shown = problems.values().stream().min(Comparator.comparingInt(ServiceProblemFile::rank)).orElse(null);
+                shown = problems.values().stream()
+                        .min(Comparator.comparingInt(ServiceProblemFile::rank))
+                        .orElse(null);
             }
             try {
                 if (shown == null) {
                     Files.deleteIfExists(target.resolve(NAME));
-Files.deleteIfExists(target.resolve(SUBCODE_NAME));
+                    Files.deleteIfExists(target.resolve(SUBCODE_NAME));
                 } else {
                     write(target, shown);
                 }
@@ -238,7 +247,11 @@ Files.deleteIfExists(target.resolve(SUBCODE_NAME));
             Matcher line = LINE.matcher(new String(in.readNBytes(MAX_FILE_BYTES), UTF_8));
             return line.matches()
                     ? Optional.of(new ServiceProblem(
-                            line.group(3), "", line.group(4), Long.parseLong(line.group(1)), Long.parseLong(line.group(2))))
+                            line.group(3),
+                            "",
+                            line.group(4),
+                            Long.parseLong(line.group(1)),
+                            Long.parseLong(line.group(2))))
                     : Optional.empty();
         } catch (IOException goneOrHidden) {
             return Optional.empty();

@@ -59,8 +59,8 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
         String key = one.output("ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519; cat ~/.ssh/id_ed25519.pub");
         StringJoiner members = new StringJoiner(",", "{\"nodelist\":{", "}}");
         for (BootedMachine other : List.of(two, three)) {
-            String hostKey =
-                    other.output("mkdir -p ~/.ssh; echo '" + key + "' >~/.ssh/authorized_keys; cat /etc/ssh/ssh_host_rsa_key.pub");
+            String hostKey = other.output(
+                    "mkdir -p ~/.ssh; echo '" + key + "' >~/.ssh/authorized_keys; cat /etc/ssh/ssh_host_rsa_key.pub");
             one.output("mkdir -p /etc/pve/nodes/%1$s; echo '%1$s %2$s' >/etc/pve/nodes/%1$s/ssh_known_hosts"
                     .formatted(other, hostKey));
             members.add("\"%s\":{\"ip\":\"%s\"}".formatted(other, other.address(0)));

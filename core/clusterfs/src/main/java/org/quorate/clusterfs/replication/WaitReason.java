@@ -25,7 +25,8 @@ record WaitReason(String text, List<Integer> nodeIds, boolean waitsForCorosync) 
         GroupMemberTable members = machine.members();
         List<CpgProcessId> awaited = machine.policy().awaited();
         return switch (machine.mode()) {
-            case START -> new WaitReason("corosync has not admitted this node to the process group yet", List.of()).ofCorosync();
+            case START ->
+                new WaitReason("corosync has not admitted this node to the process group yet", List.of()).ofCorosync();
             case START_SYNC ->
                 machine.isCollecting()
                         ? naming("no state received from %s" + ADVICE, awaited.isEmpty() ? members.silent() : awaited)
@@ -65,7 +66,8 @@ record WaitReason(String text, List<Integer> nodeIds, boolean waitsForCorosync) 
     private static WaitReason updates(
             ReplicationStateMachine machine, Optional<CpgProcessId> leader, List<CpgProcessId> to) {
         if (leader.filter(machine.self()::equals).isPresent()) {
-            return naming("corosync is not delivering the updates that this node, the leader, sent for %s", to).ofCorosync();
+            return naming("corosync is not delivering the updates that this node, the leader, sent for %s", to)
+                    .ofCorosync();
         }
         return new WaitReason(
                 "%s has not sent all updates for %s%s"

@@ -402,7 +402,8 @@ class GroupReplicatorTest {
         assertThat(leader.lastAnswer())
                 .isEqualTo("warning: returned EBUSY to 1 requests after waiting 30 s:"
                         + " corosync is not delivering the updates that this node, the leader, sent for 1/1001");
-        assertThat(leader.groupReplicator.progress(leader.clockReading, 0).waitsForCorosync()).isTrue();
+        assertThat(leader.groupReplicator.progress(leader.clockReading, 0).waitsForCorosync())
+                .isTrue();
     }
 
     @Test

@@ -1,11 +1,7 @@
 package org.quorate.qdevice.daemons;
 
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.net.Socket;
-import javax.net.ssl.SSLSocket;
-import org.quorate.qdevice.daemons.certificates.QnetTlsContext;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -15,8 +11,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.base.RingId;
@@ -45,6 +44,7 @@ import org.quorate.qdevice.SettingValueParser;
 import org.quorate.qdevice.daemons.certificates.CertificateEnrollment;
 import org.quorate.qdevice.daemons.certificates.QdeviceCertificateStore;
 import org.quorate.qdevice.daemons.certificates.QnetSocketIo;
+import org.quorate.qdevice.daemons.certificates.QnetTlsContext;
 import org.quorate.qdevice.daemons.process.QdeviceDaemonLog;
 import org.quorate.qdevice.daemons.process.QdeviceDaemonRunner;
 import org.quorate.qdevice.daemons.process.QdeviceEventLoop;
@@ -192,9 +192,7 @@ public final class QdeviceDaemon implements QdeviceDaemonRunner.RunningDaemon, Q
     public QnetConnection connect(int server, QnetConnection.Receiver receiver) {
         untrusted.remove(server);
         QnetTcpConnection connection = new QnetTcpConnection(
-                loop,
-                plain -> secure(server, plain),
-                settings.advanced.number("net_initial_msg_receive_size"));
+                loop, plain -> secure(server, plain), settings.advanced.number("net_initial_msg_receive_size"));
         connection.start(
                 () -> QnetSocketIo.connect(settings.servers.get(server), settings.ipVersion, settings.connectMillis),
                 receiver);
@@ -259,7 +257,7 @@ public final class QdeviceDaemon implements QdeviceDaemonRunner.RunningDaemon, Q
     public void onDisconnected(int server, String code, String text) {
         withdraw(disconnected.put(server, code));
         boolean isUntrusted = code.equals(QdeviceProblemCodes.TLS_FAILED) && untrusted.contains(server);
-log.problems().publish(code, isUntrusted ? QdeviceProblemCodes.UNTRUSTED_CERTIFICATE : "", text);
+        log.problems().publish(code, isUntrusted ? QdeviceProblemCodes.UNTRUSTED_CERTIFICATE : "", text);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package org.quorate.diagnosis.fact;
 
-import java.util.HashMap;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 

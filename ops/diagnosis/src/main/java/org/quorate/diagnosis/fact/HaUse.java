@@ -1,6 +1,5 @@
 package org.quorate.diagnosis.fact;
 
-import java.util.List;
 import java.util.stream.Stream;
 
 /** Whether HA services are configured. Facts without an HA state do not show by themselves that there are none. */
@@ -30,8 +29,9 @@ public enum HaUse {
         }
         boolean isRuledOut = of(own.facts()) == UNUSED
                 || cluster.doesWithoutPmxcfs(own)
-                || cluster.proven().nodes().stream().map(RespondingNode::facts)
-                     .anyMatch(node -> hasCurrentFiles(node) && of(node) == UNUSED);
+                || cluster.proven().nodes().stream()
+                        .map(RespondingNode::facts)
+                        .anyMatch(node -> hasCurrentFiles(node) && of(node) == UNUSED);
         return isRuledOut ? UNUSED : UNKNOWN;
     }
 

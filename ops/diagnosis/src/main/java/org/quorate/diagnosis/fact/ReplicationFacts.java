@@ -1,7 +1,7 @@
 package org.quorate.diagnosis.fact;
 
-import org.jspecify.annotations.Nullable;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What Quorate's pmxcfs says about its own replication.

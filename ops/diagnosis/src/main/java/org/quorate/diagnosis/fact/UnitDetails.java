@@ -1,9 +1,9 @@
 package org.quorate.diagnosis.fact;
 
-import org.quorate.qdevice.QdeviceProblemCodes;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.qdevice.QdeviceProblemCodes;
 
 /**
  * What systemd, the journal and the daemon itself say about a service, beyond {@link SystemdUnitFacts}.
@@ -47,7 +47,9 @@ public record UnitDetails(
     public record Problem(String code, String subcode, String text, long ageMs, boolean hasExited) {
         /** Returns whether the QDevice has refused qnetd's certificate. */
         public boolean distrustsQnetd() {
-            return subcode.isEmpty() ? LegacyFaultCodes.distrustsQnetd(code, text) : subcode.equals(QdeviceProblemCodes.UNTRUSTED_CERTIFICATE);
+            return subcode.isEmpty()
+                    ? LegacyFaultCodes.distrustsQnetd(code, text)
+                    : subcode.equals(QdeviceProblemCodes.UNTRUSTED_CERTIFICATE);
         }
     }
 

@@ -78,7 +78,8 @@ public final class DoctorCheckContext {
     }
 
     private List<Finding> findings() {
-        List<FindingBuilder> transitions = drafts.stream().filter(FindingBuilder::isTransition).toList();
+        List<FindingBuilder> transitions =
+                drafts.stream().filter(FindingBuilder::isTransition).toList();
         Predicate<FindingBuilder> isPremature = draft -> transitions.stream().anyMatch(draft::mustWaitFor);
         drafts.removeIf(isPremature.and(draft -> draft.check.stage() != DoctorCheckStage.CONSEQUENCE));
 
@@ -94,13 +95,13 @@ public final class DoctorCheckContext {
             describe(group, each -> !causes.contains(each) && !each.isInference);
         }
         List<FindingBuilder> ranked = new ReportAssembly(causes, drafts).assemble();
-        boolean showsConsequences = ranked.stream().anyMatch(draft -> draft.severity == Severity.FAILURE && !isPremature.test(draft));
+        boolean showsConsequences =
+                ranked.stream().anyMatch(draft -> draft.severity == Severity.FAILURE && !isPremature.test(draft));
         FixPreconditions preconditions = new FixPreconditions(cluster);
         Optional<HaCommandReview> review = HaOverview.of(cluster).map(HaCommandReview::new);
         return ranked.stream()
                 .filter(draft -> showsConsequences || !isPremature.test(draft))
-                .map(draft ->
-                        preconditions.apply(draft.finish(), !draft.observation.subjects.isEmpty()))
+                .map(draft -> preconditions.apply(draft.finish(), !draft.observation.subjects.isEmpty()))
                 .map(finding -> review.map(ha -> ha.apply(finding)).orElse(finding))
                 .toList();
     }

@@ -1,6 +1,5 @@
 package org.quorate.diagnosis.finding;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -76,8 +76,8 @@ final class AddressOwnerProbe {
             }
         }
         AddressOwnerProbe probe = new AddressOwnerProbe(macs);
-        own.forEach(each -> probe.questions.add(new Question(
-                each.device(), each.address().withScope(0))));
+        own.forEach(each ->
+                probe.questions.add(new Question(each.device(), each.address().withScope(0))));
         probe.ask(false, deadline);
         probe.ask(true, deadline);
         // Another interface of this node in the same network answers too, even if it has no address.

@@ -74,7 +74,9 @@ final class PmxcfsHealthQuery {
                         1000 * number(values.getOrDefault("stalled", "")),
                         values.getOrDefault("reason", ""),
                         nodes(values.getOrDefault("awaited", "")),
-Optional.ofNullable(values.get("waits-for-corosync")).map(Boolean::valueOf).orElse(null),
+                        Optional.ofNullable(values.get("waits-for-corosync"))
+                                .map(Boolean::valueOf)
+                                .orElse(null),
                         isRefused ? number(refusal.group(1)) : 0,
                         isRefused ? refusal.group(2) : "",
                         nodes(values.getOrDefault("newer-files-on", ""))),

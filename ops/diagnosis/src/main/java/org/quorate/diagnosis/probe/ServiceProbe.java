@@ -179,7 +179,7 @@ final class ServiceProbe {
                         || (facts.state().equals("activating") && unit.mainPid() != 0))
                 .map(found -> new UnitDetails.Problem(
                         found.code(),
-found.subcode(),
+                        found.subcode(),
                         SecretRedactor.redactForAnyUser(found.text()),
                         System.currentTimeMillis() - found.sinceMs(),
                         found.pid() != unit.mainPid()));

@@ -51,7 +51,17 @@ public final class FakeMounts {
                             id,
                             "/tree/replication",
                             new ReplicationFacts(
-                                    ReplicationFacts.SYNCED, 70, "abc", 60_000, 0, "", List.of(), false, 0, "", List.of()))
+                                    ReplicationFacts.SYNCED,
+                                    70,
+                                    "abc",
+                                    60_000,
+                                    0,
+                                    "",
+                                    List.of(),
+                                    false,
+                                    0,
+                                    "",
+                                    List.of()))
                     .set(
                             id,
                             "/tree/trust",

@@ -15,10 +15,12 @@ class HaUseTest {
     @Test
     void onlyANodeWithTheCurrentFilesRulesHaOut() {
         assertThat(HaUse.of(onlyNodeTwoCanTell().facts())).isEqualTo(HaUse.UNUSED);
-        assertThat(List.of(onlyNodeTwoCanTell().set(2, "/tree", null),
-                onlyNodeTwoCanTell().set(2, "/tree/state", "READ_ONLY"),
-                onlyNodeTwoCanTell().set(2, "/tree/view/local", true),
-                onlyNodeTwoCanTell().unproven(2)))
-            .map(cluster -> HaUse.of(cluster.facts())).containsOnly(HaUse.UNKNOWN);
+        assertThat(List.of(
+                        onlyNodeTwoCanTell().set(2, "/tree", null),
+                        onlyNodeTwoCanTell().set(2, "/tree/state", "READ_ONLY"),
+                        onlyNodeTwoCanTell().set(2, "/tree/view/local", true),
+                        onlyNodeTwoCanTell().unproven(2)))
+                .map(cluster -> HaUse.of(cluster.facts()))
+                .containsOnly(HaUse.UNKNOWN);
     }
 }

@@ -19,7 +19,7 @@ class DiskProbeTest {
         ProbeDeadline deadline = ProbeDeadline.of(Duration.ofMinutes(1));
         List<DiskFacts> first = probe.read(List.of(directory), true, deadline);
         long syncMs = first.getFirst().syncMs();
-assumeTrue(syncMs >= 0 && syncMs < 500, "the disk of this machine is healthy");
+        assumeTrue(syncMs >= 0 && syncMs < 500, "the disk of this machine is healthy");
         // A write test ends by deleting this file.
         Path marker = Files.createFile(directory.resolve(".doctor"));
 

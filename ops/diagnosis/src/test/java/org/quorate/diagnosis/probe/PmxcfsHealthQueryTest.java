@@ -22,9 +22,11 @@ class PmxcfsHealthQueryTest {
 
     @Test
     void theSentenceCountsOnlyWithoutTheCode() {
-        assertThat(List.of("reason corosync is slow", "reason the ring is slow\nwaits-for-corosync true",
-            "reason corosync.conf is locked\nwaits-for-corosync false"))
-            .map(text -> PmxcfsHealthQuery.parse(text).replication().isHeldUpByCorosync())
-            .containsExactly(true, true, false);
+        assertThat(List.of(
+                        "reason corosync is slow",
+                        "reason the ring is slow\nwaits-for-corosync true",
+                        "reason corosync.conf is locked\nwaits-for-corosync false"))
+                .map(text -> PmxcfsHealthQuery.parse(text).replication().isHeldUpByCorosync())
+                .containsExactly(true, true, false);
     }
 }

@@ -50,7 +50,7 @@ class CertificateEnrollmentTest {
             assertThatThrownBy(() -> CertificateEnrollment.redeem(
                             new QnetdInvitation("lab", server.address, "0".repeat(64), invitation.secret()), node))
                     .hasMessageContaining("issued by another CA")
-.matches(failure -> QnetTlsContext.isUntrustedPeer((IOException) failure));
+                    .matches(failure -> QnetTlsContext.isUntrustedPeer((IOException) failure));
             CertificateEnrollment.redeem(invitation, node);
 
             QnetTlsContext member = node.store().open(OWN, false);

@@ -8,7 +8,6 @@ import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
-import org.quorate.diagnosis.finding.NodeMismatch;
 
 /** Reports a node list that contains the same id, name or address twice. */
 public final class DuplicateNodeCheck extends HealthCheck {
@@ -32,10 +31,7 @@ public final class DuplicateNodeCheck extends HealthCheck {
                         .because(twice)
                         .explains(AffectedComponent.conf(node.id()));
                 InvalidConfigCheck.remedy(
-                        exam,
-                        node,
-                        findingBuilder,
-                        other -> other.duplicates().isEmpty());
+                        exam, node, findingBuilder, other -> other.duplicates().isEmpty());
             }
         }
     }

@@ -30,7 +30,11 @@ public final class NodeListMismatchCheck extends HealthCheck {
                 NodeMismatch.aboutConf(exam, conf -> entries(conf).toString())) {
             if (whole.model().facts().written().nodes().stream()
                     .noneMatch(each -> each.name().equals(whole.node().name()))) {
-                whole.report(exam, AffectedComponent.Setting.NODE_LIST.of(whole.node().id()), whole.node() + " is not in the node list of " + whole.model())
+                whole.report(
+                                exam,
+                                AffectedComponent.Setting.NODE_LIST.of(
+                                        whole.node().id()),
+                                whole.node() + " is not in the node list of " + whole.model())
                         .because("the node was removed, or the other nodes have not learned of its join")
                         .suggestFix(
                                 "If the node was removed, run 'quorate pvecm leave' on it to make it a standalone machine.");

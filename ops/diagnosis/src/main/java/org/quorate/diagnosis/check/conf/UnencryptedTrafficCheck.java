@@ -1,7 +1,7 @@
 package org.quorate.diagnosis.check.conf;
 
-import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -19,7 +19,10 @@ public final class UnencryptedTrafficCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        CorosyncSettings settings = exam.cluster().mainRing().map(RingFacts::settings).orElse(exam.cluster().own().facts().settings());
+        CorosyncSettings settings = exam.cluster()
+                .mainRing()
+                .map(RingFacts::settings)
+                .orElse(exam.cluster().own().facts().settings());
         if (settings.nodes().size() > 1 && !settings.isEncrypted()) {
             exam.report(Severity.WARNING, 0, "cluster traffic is neither encrypted nor authenticated")
                     .because("totem.crypto_hash is none")

@@ -63,7 +63,8 @@ public final class WritesStalledCheck extends HealthCheck {
 
     private static void report(DoctorCheckContext exam, RespondingNode node, ReplicationFacts replication) {
         Optional<Long> culprit = replication.awaited().stream()
-                .filter(id -> !replication.isHeldUpByCorosync() && exam.cluster().answer(id).isPresent())
+                .filter(id -> !replication.isHeldUpByCorosync()
+                        && exam.cluster().answer(id).isPresent())
                 .findFirst();
         FindingBuilder finding = exam.report(
                         Severity.FAILURE,

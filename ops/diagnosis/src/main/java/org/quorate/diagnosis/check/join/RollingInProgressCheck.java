@@ -33,9 +33,13 @@ public final class RollingInProgressCheck extends HealthCheck {
                             .because(rolling.reason().lines().toList());
                     exam.cluster().answers().stream()
                             .filter(node -> node.name().equals(rolling.node()))
-.forEach(node -> { note.disturbsOnly(node.id());
-if (DISRUPTIVE_STEPS.contains(rolling.step())) { explainDowntime(note, node.id()); } });
-note.suggestFix(
+                            .forEach(node -> {
+                                note.disturbsOnly(node.id());
+                                if (DISRUPTIVE_STEPS.contains(rolling.step())) {
+                                    explainDowntime(note, node.id());
+                                }
+                            });
+                    note.suggestFix(
                             "Wait until it has finished.",
                             CommandRisk.ONLY_READS,
                             exam.commands().quorate("rolling status"));

@@ -21,7 +21,10 @@ class NodeListMismatchCheckTest {
 
     @Test
     void noNodeIsToldToLeaveWhileTheDecidingListIsUnknown() {
-        fakeClusterFacts.file(1, "nodelist.node.1.name", "other").file(1, "totem.config_version", "4").silent(3);
+        fakeClusterFacts
+                .file(1, "nodelist.node.1.name", "other")
+                .file(1, "totem.config_version", "4")
+                .silent(3);
         assertThat(fakeClusterFacts.report().findings())
                 .filteredOn(finding -> finding.headline().contains("is not in the node list"))
                 .singleElement()

@@ -21,7 +21,11 @@ class UnencryptedTrafficCheckTest {
 
     @Test
     void aNodeThatIsOutDoesNotSpeakForTheCluster() {
-        assertThat(fakeClusterFacts.conf(1, "totem.crypto_hash", "none").out(1).report().findings())
+        assertThat(fakeClusterFacts
+                        .conf(1, "totem.crypto_hash", "none")
+                        .out(1)
+                        .report()
+                        .findings())
                 .extracting(Finding::code)
                 .contains("QR-CONF-005")
                 .doesNotContain(new UnencryptedTrafficCheck().code());

@@ -61,6 +61,9 @@ class QnetdOtherAuthorityCheckTest {
                 .facts
                 .set(2, "/services/units/corosync-qdevice/problem/subcode", "untrusted-certificate")
                 .set(2, "/device/servers/0/probe/certificate", null);
-        assertThat(cluster.facts.first(new QnetdOtherAuthorityCheck(), Severity.WARNING).headline()).contains("another CA");
+        assertThat(cluster.facts
+                        .first(new QnetdOtherAuthorityCheck(), Severity.WARNING)
+                        .headline())
+                .contains("another CA");
     }
 }
