@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.fact;
 
+import java.util.Objects;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,11 @@ public record RingFacts(
     public static final String TREE_GROUP = "pve_dcdb_v1";
     /** The process group in which pmxcfs publishes each node's status. */
     public static final String STATUS_GROUP = "pve_kvstore_v1";
+
+    /** An answer of another node may lack the settings, which the cause graph reads outside any check. */
+    public RingFacts {
+        settings = Objects.requireNonNullElse(settings, CorosyncSettings.NONE);
+    }
 
     /**
      * Returns whether the members, with the QDevice if it votes for them, have more than half of the listed votes. Unlike quorum, this does
