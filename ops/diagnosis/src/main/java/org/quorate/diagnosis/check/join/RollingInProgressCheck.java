@@ -2,6 +2,7 @@ package org.quorate.diagnosis.check.join;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.RollingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
@@ -10,6 +11,7 @@ import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Severity;
 
 /** Notes a running rolling operation, which explains that the daemons of its current node are down. */
@@ -36,7 +38,7 @@ public final class RollingInProgressCheck extends HealthCheck {
                             .forEach(node -> {
                                 note.disturbsOnly(node.id());
                                 if (DISRUPTIVE_STEPS.contains(rolling.step())) {
-                                    explainDowntime(note, node.id());
+                                    explainDowntime(note, exam.cluster(), node.id());
                                 }
                             });
                     note.suggestFix(
@@ -46,8 +48,13 @@ public final class RollingInProgressCheck extends HealthCheck {
                 });
     }
 
-    private static void explainDowntime(FindingBuilder note, long id) {
-        note.explains(AffectedComponent.node(id)).explains(AffectedComponent.files(id));
+    private static void explainDowntime(FindingBuilder note, ClusterFacts cluster, long id) {
+        // A member that counted as down would explain why any other node is absent from its ring.
+        boolean takesPart = cluster.isIn(id)
+                && cluster.node(id).filter(MissingFacts::isCorosyncDown).isEmpty();
+        note.explains(takesPart ? AffectedComponent.Part.KNET.of(id) : AffectedComponent.node(id))
+                .explains(AffectedComponent.device(id))
+                .explains(AffectedComponent.files(id));
         Stream.of(
                         SystemdUnitFacts.ENGINE,
                         SystemdUnitFacts.FILES,

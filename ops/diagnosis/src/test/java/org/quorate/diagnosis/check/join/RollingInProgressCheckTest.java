@@ -24,12 +24,21 @@ class RollingInProgressCheckTest {
         assertThat(report.findings()).isEmpty();
         assertThat(report.status()).isEqualTo(DoctorReport.Status.UNKNOWN);
         assertThat(report.notes()).extracting(Finding::code).contains("QR-JOIN-011");
+        assertThat(at("reboot", false, 1000)
+                        .down(3, 0)
+                        .down(3, 1)
+                        .silent(3)
+                        .report()
+                        .findings())
+                .as("before its eviction")
+                .isEmpty();
     }
 
     @Test
     void itExcusesNoOtherNodeAndNoOtherStep() {
         assertThat(at("reboot", false, 1000).out(2).silent(2).report().findings())
-                .isNotEmpty();
+                .extracting(Finding::code)
+                .containsExactly("QR-NODE-008");
         assertThat(at("drain", false, 1000).out(3).silent(3).report().findings())
                 .isNotEmpty();
     }
