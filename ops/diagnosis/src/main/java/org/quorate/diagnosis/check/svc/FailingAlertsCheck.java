@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.svc;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
@@ -21,19 +23,24 @@ public final class FailingAlertsCheck extends HealthCheck {
                 """);
     }
 
+    /** The finding is about the cluster, or it would be cleared whenever another node takes over the alerts. */
     @Override
     public void examine(DoctorCheckContext exam) {
+        List<String> problems = new ArrayList<>();
         for (RespondingNode node : exam.nodes()) {
             ServiceFacts.of(node.facts())
                     .unit(SystemdUnitFacts.API)
                     .map(UnitDetails::problem)
                     .filter(problem -> problem.code().equals(ServiceProblem.ALERTS_FAILING) && !problem.hasExited())
-                    .ifPresent(problem -> exam.report(Severity.WARNING, node.id(), node + " cannot send all alerts")
-                            .because(problem.text())
-                            .suggestFix(
-                                    "Remove the cause, or the target. This command shows the last error on each node.",
-                                    CommandRisk.ONLY_READS,
-                                    exam.commands().on(node.id(), "quorate alerts list")));
+                    .ifPresent(problem -> problems.add(node.name() + ": " + problem.text()));
+        }
+        if (!problems.isEmpty()) {
+            exam.report(Severity.WARNING, 0, "the cluster cannot send all alerts")
+                    .because(problems)
+                    .suggestFix(
+                            "Remove the cause, or the target. This command shows the last error on each node.",
+                            CommandRisk.ONLY_READS,
+                            "quorate alerts list");
         }
     }
 }
