@@ -21,6 +21,7 @@ public final class ManageableUnit {
             "pve-cluster",
             "quorate-api",
             "quorate-ha",
+            "quorate-rolling",
             "watchdog-mux",
             "pve-ha-crm",
             "pve-ha-lrm",
@@ -35,6 +36,9 @@ public final class ManageableUnit {
     /** Each recovery of one of these would take down another node. */
     private static final Pattern ENDS_THE_NODE = Pattern.compile(
             "systemd-(poweroff|halt|exit|kexec|(soft-)?reboot|suspend|(suspend-then-)?hibernate|hybrid-sleep)");
+
+    /** A token that may only change HA must not be able to start these. */
+    private static final Set<String> RESCUE_SHELLS = Set.of("debug-shell", "rescue", "emergency");
 
     private ManageableUnit() {}
 
@@ -69,6 +73,9 @@ public final class ManageableUnit {
         }
         if (ENDS_THE_NODE.matcher(stem).matches()) {
             return Optional.of("'" + unit + "' cannot be an HA resource, because it shuts down or suspends its node");
+        }
+        if (RESCUE_SHELLS.contains(stem)) {
+            return Optional.of("'" + unit + "' cannot be an HA resource, because it opens a root shell on the console");
         }
         if (isInfrastructure(unit)) {
             return Optional.of(
