@@ -12,6 +12,7 @@ import org.quorate.host.Subprocess;
 import org.quorate.management.OperationException;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.rolling.state.RollingState;
+import org.quorate.management.rolling.state.RollingStep;
 import org.quorate.management.spi.FileAccess;
 
 /**
@@ -85,7 +86,13 @@ public final class RollingJob {
         return files.exists(directory.resolve("started"));
     }
 
-    boolean hasRebootedSinceStart() throws IOException {
+    boolean hasSucceeded() throws IOException {
+        return state.step() == RollingStep.REBOOT
+                ? hasRebootedSinceStart()
+                : exitStatus().equals("0");
+    }
+
+    private boolean hasRebootedSinceStart() throws IOException {
         String then = files.text(directory.resolve("started"));
         return !then.isEmpty() && !then.equals(new String(files.read(BootId.FILE), UTF_8));
     }

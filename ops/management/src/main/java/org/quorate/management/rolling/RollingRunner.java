@@ -48,8 +48,6 @@ public final class RollingRunner {
     /** No job is launched later than this after its conditions were checked. */
     private static final Duration MAX_CHECK_AGE = Duration.ofSeconds(20);
 
-    private static final String JOB_RUNS = "waiting for " + RollingJob.UNIT + " or the shutdown";
-
     private final ManagedHost host;
     private final ClusterInspector inspector;
     private final OperatorConsole log;
@@ -88,6 +86,13 @@ public final class RollingRunner {
                 && (!isCurrent || hasMaintenanceEnded(state.node()))) {
             // Any later maintenance is the operator's own, which the next operation must not end.
             return state.owningMaintenance(false);
+        }
+        if (state.status() == Status.PAUSED && isCurrent && state.node().equals(host.name())) {
+            // A job outlasts a pause, and its failure changes how the operator can go on.
+            RollingJob job = new RollingJob(host, state);
+            if (job.hasStarted() && !RollingJob.isAnyRunning(host) && !job.hasSucceeded()) {
+                return failed(state, job);
+            }
         }
         if (state.status() != Status.RUNNING) {
             return state;
@@ -283,15 +288,17 @@ public final class RollingRunner {
     }
 
     private RollingState runJob(RollingState state, RollingChecks checks) throws IOException {
+        RollingJob job = new RollingJob(host, state);
         try {
             if (RollingJob.isAnyRunning(host)) {
-                return state.with(Status.RUNNING, JOB_RUNS);
+                return job.hasStarted() && job.exitStatus().isEmpty()
+                        ? awaitingJob(state)
+                        : state.with(Status.RUNNING, "waiting for " + RollingJob.UNIT + " or a pending shutdown");
             }
         } catch (IOException e) {
             // While dpkg replaces the Java runtime or systemd, this can fail for as long as the job takes.
             return state.with(Status.RUNNING, OperationException.of(e).text());
         }
-        RollingJob job = new RollingJob(host, state);
         if (!job.hasStarted()) {
             if (isNeedlessRestart(state)) {
                 return advanced(state);
@@ -304,10 +311,19 @@ public final class RollingRunner {
             launch(state, job, checks);
             return state;
         }
+        return job.hasSucceeded() ? advanced(state) : failed(state, job);
+    }
+
+    private static RollingState awaitingJob(RollingState state) {
+        return state.with(
+                Status.RUNNING,
+                state.step() == RollingStep.REBOOT
+                        ? "waiting for the node to boot again"
+                        : "started as " + RollingJob.UNIT);
+    }
+
+    private static RollingState failed(RollingState state, RollingJob job) throws IOException {
         String status = job.exitStatus();
-        if (state.step() == RollingStep.REBOOT ? job.hasRebootedSinceStart() : status.equals("0")) {
-            return advanced(state);
-        }
         String where = "\nits output is in " + job.outputFile() + " on node '" + state.node() + "'";
         return status.isEmpty()
                 ? state.with(
@@ -327,7 +343,7 @@ public final class RollingRunner {
         checks.requireDispensable(state.node(), state.step());
         long checkedAtNanos = host.time().nanoTime();
         try (FileAccess.Lock lock = LocalOperationLock.takeIfFree(host)) {
-            if (lock != null && replace(state, state.with(Status.RUNNING, JOB_RUNS))) {
+            if (lock != null && replace(state, awaitingJob(state))) {
                 try {
                     host.etcPve().sync();
                     checks.requireSpareVotes(List.of(state.node()));

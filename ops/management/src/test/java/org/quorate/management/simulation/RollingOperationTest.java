@@ -388,6 +388,16 @@ class RollingOperationTest {
     }
 
     @Test
+    void aCommandThatIsKilledDuringAPauseIsReportedWithoutAResume() {
+        jobs("b").commandTime = Duration.ofMinutes(15);
+        succeeds(start(cluster, run("b")));
+        ends(Status.PAUSED, "started as quorate-rolling.service");
+        jobs("b").kill();
+        runUntil(cluster, () -> state().status() == Status.JOB_LOST);
+        completesAfter(Resumption.SKIP);
+    }
+
+    @Test
     void aFailedHookShowsItsOutputAndIsRepeatedByResume() {
         jobs("b").failing.add("before-0");
         succeeds(start(cluster, run("b")));
