@@ -4,7 +4,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaClusterState.Service;
 import org.quorate.diagnosis.fact.HaLocalFacts.Instance;
 import org.quorate.diagnosis.fact.HaOverview;
@@ -93,9 +92,10 @@ public final class BlockedServiceCheck extends HealthCheck {
 
     private static void examinePlace(DoctorCheckContext exam, HaOverview ha, Service service) {
         List<HaRuleFacts> rules = ha.rulesOf(service);
+        // The master orders no move until the node has answered the request, which takes a round.
         boolean isInMaintenance = ha.state()
                 .node(service.node())
-                .filter(HaClusterState.Node::maintenance)
+                .filter(node -> node.maintenance() && node.state().equals("maintenance"))
                 .isPresent();
         boolean hasNoNode = rules.stream().anyMatch(rule -> rule.forbids(service.node()))
                 && ha.state().nodes().stream()

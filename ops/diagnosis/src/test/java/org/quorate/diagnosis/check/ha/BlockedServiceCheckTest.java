@@ -51,12 +51,23 @@ class BlockedServiceCheckTest {
     }
 
     @Test
+    void aMaintenanceThatIsOnlyRequestedBlocksNothing() {
+        assertThat(with(service(WEB, true))
+                        .all(PVHP3 + "maintenance", true)
+                        .report()
+                        .findings())
+                .extracting(Finding::code)
+                .doesNotContain("QR-HA-028");
+    }
+
+    @Test
     void aRuleThatPreventsMaintenanceIsQuoted() {
         HaRuleFacts rule = new HaRuleFacts(
                 "pin", "node-affinity", List.of(WEB), Map.of("pvhp3", 0), true, true, false, "", List.of());
         assertThat(with(service(WEB, true))
                         .all(STATE + "rules", List.of(rule))
                         .all(PVHP3 + "maintenance", true)
+                        .all(PVHP3 + "state", "maintenance")
                         .first(new BlockedServiceCheck(), Severity.WARNING)
                         .headline())
                 .endsWith("the strict rule 'pin' allows only pvhp3");
