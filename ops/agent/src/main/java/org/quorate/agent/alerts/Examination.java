@@ -38,6 +38,8 @@ public record Examination(
         boolean seesOthers) {
     private static final Pattern CODE = Pattern.compile("QR-[A-Z]+-\\d+");
 
+    private static final String NODE_NOT_MEMBER = "QR-NODE-008";
+
     /** A finding as an alert needs it. */
     public record Sighting(FindingKey key, boolean isFailure, String nodeName, String headline, List<String> details) {}
 
@@ -133,10 +135,18 @@ public record Examination(
     /** Returns whether the doctor would have reported the finding if it persisted, in whatever words. */
     boolean provesGone(AlertLedger.OpenFinding open) {
         FindingKey key = open.key();
+        // Nothing can hide that a node is back. Left open, this finding would suppress the alert about its next loss.
+        if (key.code().equals(NODE_NOT_MEMBER) && isAnsweringMember(key.node())) {
+            return true;
+        }
         return !muted.contains(key.group())
                 && !absentNodes.contains(key.node())
                 && obstacles(key).stream()
                         .allMatch(obstacle -> open.seenDespite().contains(obstacle)
                                 || open.seenDespite().contains(obstacle.substring(0, obstacle.indexOf('/') + 1)));
+    }
+
+    private boolean isAnsweringMember(long node) {
+        return !absentNodes.contains(node) && !gaps.contains(node + "/") && !gaps.contains(node + "/" + NodeFacts.RING);
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.agent.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.fact.ClusterFacts;
@@ -27,6 +28,18 @@ class ExaminationTest {
                 "reboot",
                 "",
                 List.of(symptoms));
+    }
+
+    @Test
+    void theReturnOfANodeIsProvenWhileAnotherOneReboots() {
+        Examination exam = new Examination(5, List.of(), Set.of(), Set.of(2L), Set.of("2/", "unsettled"), true);
+        assertThat(exam.provesGone(open("QR-NODE-008", 1))).isTrue();
+        assertThat(exam.provesGone(open("QR-NODE-008", 2))).isFalse();
+        assertThat(exam.provesGone(open("QR-LINK-012", 1))).isFalse();
+    }
+
+    private static AlertLedger.OpenFinding open(String code, long node) {
+        return new AlertLedger.OpenFinding(FindingKey.of(code, node, ""), Alert.test("n3", 1), List.of(node + "/"));
     }
 
     @Test
