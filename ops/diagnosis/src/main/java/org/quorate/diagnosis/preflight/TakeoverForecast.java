@@ -72,7 +72,7 @@ record TakeoverForecast(HaOverview ha, HaClusterState.Node lost) {
         boolean hasDevice = lost.hasGuard(HaGuardFacts::fenceDevice);
         if (!ha.state().noTakeover().isEmpty() && !(isTwoNode() && hasDevice)) {
             faults.add(waits + ha.state().noTakeover());
-        } else if (!lost.armed() && !hasDevice) {
+        } else if (!lost.armed() && !hasDevice && !ha.state().isDisarmed()) {
             faults.add(waits + "it has neither an armed watchdog nor a fence device");
         }
         Optional.ofNullable(ha.source().facts().ha()).map(HaFacts::devices).stream()

@@ -34,6 +34,7 @@ record UnitRequirements(Inspection inspection, Set<String> managed) {
                             "ActiveState",
                             "Result",
                             "Requisite",
+                            "RefuseManualStart",
                             "What",
                             "EnvironmentFiles",
                             "ReadWritePaths",
@@ -96,6 +97,10 @@ record UnitRequirements(Inspection inspection, Set<String> managed) {
                     .filter(name -> !ALWAYS_THERE.matcher(name).matches() && !managed.contains(name) && seen.add(name))
                     .toList();
         }
+        started.stream()
+                .filter(unit -> unit.id().equals(members.getFirst())
+                        && unit.properties().get("RefuseManualStart").equals("yes"))
+                .forEach(unit -> inspection.problem(unit.id() + " has RefuseManualStart=yes"));
         started.forEach(this::noteProvisions);
         for (UnitDefinition unit : started.reversed()) {
             conditions(unit);

@@ -125,6 +125,7 @@ class ServiceRequirementsTest {
             LoadState=masked | cannot load app.service (masked)
             Requires=gone.service | cannot load gone.service (not-found)
             Wants=gone.service | none
+            RefuseManualStart=yes | app.service has RefuseManualStart=yes
             User=no-such-user | the user no-such-user does not exist
             Group=no-such-group | the group no-such-group does not exist
             EnvironmentFiles=/no/env (ignore_errors=no) | /no/env cannot be used: No such file

@@ -48,7 +48,8 @@ class PreflightTest {
     void whatPreventsAnyTakeoverLeavesNoTime() {
         List<NodeLoss> losses = Stream.of(
                         ready().out(2),
-                        ready().all(FakeHaCluster.STATE + "disarm", "disarmed"),
+                        ready().all(FakeHaCluster.STATE + "disarm", "disarmed")
+                                .all(FakeHaCluster.PVHP3 + "armed", false),
                         ready().all(FakeHaCluster.STATE + "no_takeover", "two_node is set"),
                         ready().all(FakeHaCluster.PVHP3 + "armed", false),
                         ready().all(
