@@ -251,7 +251,7 @@ public final class Lrm implements LrmDaemon {
         }
         try {
             if (!isDraining()
-                    && env.store().readLrmStatus(node).effectiveMode() != LrmMode.ACTIVE
+                    && env.store().readLrmStatus(node).effectiveMode() == LrmMode.MAINTENANCE
                     && env.store().readManagerStatus().isMaintenanceRequested(node)) {
                 mode = LrmMode.MAINTENANCE;
             }

@@ -3,7 +3,9 @@ package org.quorate.ha.lrm;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -119,6 +121,19 @@ final class LrmIncidentsTest {
         cluster.store().queueCommand("disable-node-maintenance n3");
         cluster.run(90);
         assertThat(cluster.runningOn(UNIT)).containsExactly("n3");
+    }
+
+    @Test
+    void theFirstStatusAfterARestartDoesNotBeginAMaintenance() {
+        assertEndsFor(ExitReason.RESTART);
+        cluster.store().queueCommand("enable-node-maintenance n3");
+        cluster.run(15);
+        List<LrmMode> published = new ArrayList<>();
+        cluster.afterWrite =
+                () -> published.add(cluster.store().readLrmStatus("n3").effectiveMode());
+        node.startDaemons();
+        cluster.run(60);
+        assertThat(published).containsSubsequence(LrmMode.ACTIVE, LrmMode.MAINTENANCE);
     }
 
     @Test
