@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.HaClusterState;
@@ -74,34 +75,56 @@ final class PreflightProbe {
     }
 
     /** Returns a recent result for these inputs, and begins a pass if there is none. At most one runs at a time. */
-    synchronized PreflightFacts read(
-            Object inputs, Callable<PreflightFacts> pass, boolean isRoutine, ProbeDeadline deadline)
+    PreflightFacts read(Object inputs, Callable<PreflightFacts> pass, boolean isRoutine, ProbeDeadline deadline)
             throws IOException {
-        while (last == null || !last.inputs().equals(inputs) || age(last) >= pauseAfter(last, isRoutine)) {
-            Future<Result> pending = running != null
-                    ? running
-                    : ProbeDeadline.begin("preflight", () -> {
-                        long began = clock.nanos();
-                        PreflightFacts facts = pass.call();
-                        return new Result(inputs, facts, clock.nanos() - began, clock.realNanos());
-                    });
-            running = null;
-            try {
-                last = deadline.await(pending);
-            } catch (ProbeDeadline.DeadlineExceededException late) {
-                running = pending;
-                if (last != null
-                        && last.inputs().equals(inputs)
-                        && last.tookNanos() >= SLOW_PASS.toNanos()
-                        && age(last) < LIFETIME.toNanos()) {
-                    PreflightFacts old = last.facts();
-                    return new PreflightFacts(
-                            old.placements(), old.services(), old.listeners(), old.reclaimableKib(), true);
-                }
-                throw late;
-            }
+        try {
+            Result result;
+            do {
+                // The lock is not held meanwhile, because each caller has a deadline of its own.
+                result = deadline.await(reuseOrBegin(inputs, pass, isRoutine));
+            } while (!result.inputs().equals(inputs));
+            return result.facts();
+        } catch (ProbeDeadline.DeadlineExceededException late) {
+            return standIn(inputs).orElseThrow(() -> late);
+        } catch (IOException failed) {
+            forgetFailedPass();
+            throw failed;
         }
-        return last.facts();
+    }
+
+    /** The pass that is under way may have other inputs. One that has failed is kept until a caller has seen that. */
+    private synchronized Future<Result> reuseOrBegin(Object inputs, Callable<PreflightFacts> pass, boolean isRoutine) {
+        if (running != null && running.state() == Future.State.SUCCESS) {
+            last = running.resultNow();
+            running = null;
+        }
+        if (last != null && last.inputs().equals(inputs) && age(last) < pauseAfter(last, isRoutine)) {
+            return CompletableFuture.completedFuture(last);
+        }
+        if (running == null) {
+            running = ProbeDeadline.begin("preflight", () -> {
+                long began = clock.nanos();
+                PreflightFacts facts = pass.call();
+                return new Result(inputs, facts, clock.nanos() - began, clock.realNanos());
+            });
+        }
+        return running;
+    }
+
+    private synchronized void forgetFailedPass() {
+        if (running != null && running.state() == Future.State.FAILED) {
+            running = null;
+        }
+    }
+
+    private synchronized Optional<PreflightFacts> standIn(Object inputs) {
+        return Optional.ofNullable(last)
+                .filter(result -> result.inputs().equals(inputs)
+                        && result.tookNanos() >= SLOW_PASS.toNanos()
+                        && age(result) < LIFETIME.toNanos())
+                .map(Result::facts)
+                .map(old -> new PreflightFacts(
+                        old.placements(), old.services(), old.listeners(), old.reclaimableKib(), true));
     }
 
     private long age(Result result) {

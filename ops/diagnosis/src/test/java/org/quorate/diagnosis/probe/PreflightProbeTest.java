@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -87,6 +89,24 @@ class PreflightProbeTest {
         elapse(1);
         assertThatThrownBy(this::readWhileHanging).isInstanceOf(ProbeDeadline.DeadlineExceededException.class);
         release.countDown();
+    }
+
+    @Test
+    void aPatientCallerDoesNotHoldUpAnother() throws Exception {
+        passesAfterReading("a", 4);
+        elapse(60);
+        CountDownLatch begun = new CountDownLatch(1);
+        Callable<PreflightFacts> slowPass = () -> {
+            begun.countDown();
+            release.await();
+            return FACTS;
+        };
+        Future<PreflightFacts> patient = ProbeDeadline.begin(
+                "patient", () -> probe.read("a", slowPass, false, ProbeDeadline.fixed(Duration.ofMinutes(1))));
+        begun.await();
+        assertThat(readWhileHanging().superseded()).isTrue();
+        release.countDown();
+        assertThat(patient.get()).isEqualTo(FACTS);
     }
 
     @Test
