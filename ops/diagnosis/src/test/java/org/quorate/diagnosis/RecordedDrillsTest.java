@@ -112,12 +112,9 @@ class RecordedDrillsTest {
         DoctorReport report = Doctor.examine(ReportArchiveReader.read(recording).facts(), true);
 
         // The change from Quorate to corosync, and any drill before it, has left traces in the history.
-        // The host was really overloaded while the cluster with HA was recorded.
         assertThat(report.findings())
                 .filteredOn(finding -> !(recording.endsWith("healthy-two-node.zip")
                         && finding.code().equals("QR-QUORUM-006")))
-                .filteredOn(finding ->
-                        !(recording.endsWith("healthy-ha.zip") && finding.code().equals("QR-NODE-014")))
                 .allMatch(finding -> recording.startsWith(RECORDINGS.resolve("corosync"))
                         && finding.stage() == DoctorCheckStage.PAST);
         assertThat(report.notes()).isEmpty();
