@@ -47,16 +47,17 @@ class DoctorOverloadTest extends HaMachinesTestBase {
         note("  a complete verdict that names the busy program in " + verdicts + " of " + RUNS + " runs");
         softly.assertThat(verdicts).isGreaterThanOrEqualTo(RUNS - RUNS / 20);
 
-        JsonNode hurried = doctor(two, " --timeout 5");
-        softly.assertThat(codes(hurried)).as("%s", hurried).isSubsetOf(truths);
-        softly.assertThat(hurried.path("status").asText()).isIn("unknown", "warning");
-
         three.unplug(1);
         one.await("corosync-cfgtool -s | grep disconnected");
         JsonNode faulty = doctor(one, "");
         softly.assertThat(codes(faulty)).as("%s", faulty).startsWith(NO_CARRIER).contains(OVERLOAD);
         truths.add(NO_CARRIER);
         softly.assertThat(codes(faulty)).as("%s", faulty).isSubsetOf(truths);
+
+        // This comes after the fault, because it leaves probes running whose results the next caller shares.
+        JsonNode hurried = doctor(two, " --timeout 5");
+        softly.assertThat(codes(hurried)).as("%s", hurried).isSubsetOf(truths);
+        softly.assertThat(hurried.path("status").asText()).isIn("unknown", "warning");
         theOtherReadersAnswer();
         one.output("systemctl stop 'busy@*'");
         softly.assertThat(instances()).isEqualTo(instances);
