@@ -53,12 +53,12 @@ class DoctorOverloadTest extends HaMachinesTestBase {
         softly.assertThat(codes(faulty)).as("%s", faulty).startsWith(NO_CARRIER).contains(OVERLOAD);
         truths.add(NO_CARRIER);
         softly.assertThat(codes(faulty)).as("%s", faulty).isSubsetOf(truths);
+        theOtherReadersAnswer();
 
-        // This comes after the fault, because it leaves probes running whose results the next caller shares.
+        // This comes last, because it leaves probes running whose results the next caller shares.
         JsonNode hurried = doctor(two, " --timeout 5");
         softly.assertThat(codes(hurried)).as("%s", hurried).isSubsetOf(truths);
         softly.assertThat(hurried.path("status").asText()).isIn("unknown", "warning");
-        theOtherReadersAnswer();
         one.output("systemctl stop 'busy@*'");
         softly.assertThat(instances()).isEqualTo(instances);
         softly.assertAll();
