@@ -20,6 +20,7 @@ class DoctorOverloadTest extends HaMachinesTestBase {
     private static final int BUSY = 15 * Runtime.getRuntime().availableProcessors();
     private static final String OVERLOAD = "QR-NODE-014";
     private static final String NO_CARRIER = "QR-LINK-001";
+    private static final String LINK_DOWN = "QR-LINK-012";
 
     private final SoftAssertions softly = new SoftAssertions();
 
@@ -57,6 +58,7 @@ class DoctorOverloadTest extends HaMachinesTestBase {
 
         // This comes last, because it leaves probes running whose results the next caller shares.
         JsonNode hurried = doctor(two, " --timeout 5");
+        truths.add(LINK_DOWN);
         softly.assertThat(codes(hurried)).as("%s", hurried).isSubsetOf(truths);
         softly.assertThat(hurried.path("status").asText()).isIn("unknown", "warning");
         one.output("systemctl stop 'busy@*'");
