@@ -18,6 +18,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.probe.NodePaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ParameterFormat;
@@ -72,7 +73,7 @@ public final class DashboardActionHandler {
         Map<String, DashboardAction> actions = new TreeMap<>(HaAction.all(host));
         actions.put("expected", new ExpectedVotesAction());
         actions.put("link", new LinkChangeAction());
-        actions.put(MAINTENANCE, new MaintenanceAction(own, HaAction.maintenance(host)));
+        actions.put(MAINTENANCE, new MaintenanceAction(NodePaths.machine()::nodeName, own, HaAction.maintenance(host)));
         return actions;
     }
 

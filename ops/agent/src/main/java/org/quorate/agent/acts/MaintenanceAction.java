@@ -25,11 +25,13 @@ final class MaintenanceAction implements DashboardAction {
     private static final String STOP = "systemctl stop " + SystemdUnitFacts.ENGINE;
     private static final String START = "systemctl start " + SystemdUnitFacts.ENGINE;
 
+    private final Supplier<String> nodeName;
     private final Supplier<NodeFacts> own;
     private final DashboardAction haMaintenance;
 
     /** @param haMaintenance the action that moves the services of any node */
-    MaintenanceAction(Supplier<NodeFacts> own, DashboardAction haMaintenance) {
+    MaintenanceAction(Supplier<String> nodeName, Supplier<NodeFacts> own, DashboardAction haMaintenance) {
+        this.nodeName = nodeName;
         this.own = own;
         this.haMaintenance = haMaintenance;
     }
@@ -52,7 +54,7 @@ final class MaintenanceAction implements DashboardAction {
         if (parameters.text("verb").equals("end")) {
             if (runs) {
                 ha.requireCanMoveBack();
-                return haMaintenance.plan(ofNode(facts.host(), parameters));
+                return haMaintenance.plan(ofThisNode(parameters));
             }
             return new ActionPlan(
                     START,
@@ -70,15 +72,15 @@ final class MaintenanceAction implements DashboardAction {
         if (!ha.mustMoveAway()) {
             return stopping(facts, ha);
         }
-        ActionPlan move = haMaintenance.plan(ofNode(facts.host(), parameters));
+        ActionPlan move = haMaintenance.plan(ofThisNode(parameters));
         List<String> effects = new ArrayList<>(move.effects());
         effects.add(
                 "corosync keeps running. To stop it too, begin the maintenance again when the services have moved.");
         return new ActionPlan(move.command(), effects, move.undo(), move.question());
     }
 
-    private ValidatedParameters ofNode(String node, ValidatedParameters given) throws OperationException {
-        return haMaintenance.parameters().check(Map.of("node", node, "verb", given.text("verb")));
+    private ValidatedParameters ofThisNode(ValidatedParameters given) throws OperationException {
+        return haMaintenance.parameters().check(Map.of("node", nodeName.get(), "verb", given.text("verb")));
     }
 
     private static ActionPlan stopping(NodeFacts facts, LocalHaState ha) throws OperationException {
@@ -131,9 +133,7 @@ final class MaintenanceAction implements DashboardAction {
             LinuxManagedHost.INSTANCE.programs().must(plan.command().split(" "));
             operator.print(begins ? "corosync is stopped." : "corosync is started.");
         } else {
-            // The command ends with the node. On an overloaded machine, new facts would take long enough to outdate it.
-            String node = plan.command().substring(plan.command().lastIndexOf(' ') + 1);
-            haMaintenance.run(plan, ofNode(node, parameters), operator);
+            haMaintenance.run(plan, ofThisNode(parameters), operator);
         }
     }
 }

@@ -139,7 +139,7 @@ class DashboardActionHandlerTest {
                 Map.of());
         NodeFacts facts = NodeFacts.builder("n1", 0).nodeId(1).ring(ring).build();
         MaintenanceAction maintenance =
-                new MaintenanceAction(() -> facts, HaAction.maintenance(new FakeHaFiles().host()));
+                new MaintenanceAction(() -> "n1", () -> facts, HaAction.maintenance(new FakeHaFiles().host()));
         return maintenance.plan(maintenance.parameters().check(Map.of("verb", verb)));
     }
 }

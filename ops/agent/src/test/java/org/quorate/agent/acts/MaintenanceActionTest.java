@@ -112,6 +112,7 @@ class MaintenanceActionTest {
     @Test
     void aConfirmedMoveWaitsForNoFurtherFacts() throws IOException {
         MaintenanceAction maintenance = new MaintenanceAction(
+                () -> "n1",
                 () -> {
                     throw new AssertionError("the facts were collected again");
                 },
@@ -141,7 +142,7 @@ class MaintenanceActionTest {
                 .tree(tree.with(null, null, null, rolling))
                 .ha(ha.facts());
         MaintenanceAction maintenance =
-                new MaintenanceAction(() -> gaps.apply(facts).build(), HaAction.maintenance(files.host()));
+                new MaintenanceAction(() -> "n1", () -> gaps.apply(facts).build(), HaAction.maintenance(files.host()));
         return maintenance.plan(maintenance.parameters().check(Map.of("verb", verb)));
     }
 }

@@ -24,9 +24,12 @@ public final class FileSystemSpace {
         long[] figures = Stream.of(line.strip().split(" "))
                 .mapToLong(word -> new BigInteger(word).longValue())
                 .toArray();
-        long freeBytes = figures[0] * figures[mayUseReserve ? 2 : 3];
-        DiskFacts disk =
-                new DiskFacts("", "", freeBytes, figures[0] * figures[1], false, -1, figures[5], figures[4], "");
-        return (disk.isLowOnSpace() && freeBytes < FULL_BYTES) || (disk.isLowOnInodes() && disk.freeInodes() == 0);
+        long blockBytes = figures[0];
+        long totalBytes = blockBytes * figures[1];
+        long freeBytes = blockBytes * figures[mayUseReserve ? 2 : 3];
+        long totalInodes = figures[4];
+        long freeInodes = figures[5];
+        DiskFacts disk = new DiskFacts("", "", freeBytes, totalBytes, false, -1, freeInodes, totalInodes, "");
+        return (disk.isLowOnSpace() && freeBytes < FULL_BYTES) || (disk.isLowOnInodes() && freeInodes == 0);
     }
 }
