@@ -20,7 +20,6 @@ class DoctorOverloadTest extends HaMachinesTestBase {
     private static final int BUSY = 15 * Runtime.getRuntime().availableProcessors();
     private static final String OVERLOAD = "QR-NODE-014";
     private static final String NO_CARRIER = "QR-LINK-001";
-    private static final String LINK_DOWN = "QR-LINK-012";
 
     private final SoftAssertions softly = new SoftAssertions();
 
@@ -30,6 +29,8 @@ class DoctorOverloadTest extends HaMachinesTestBase {
         one.await("quorate doctor --json | grep -F '\"unknown\":[]'");
         List<String> truths = new ArrayList<>(codes(doctor(one, "")));
         truths.add(OVERLOAD);
+        // Prometheus has scraped the node before the overload begins.
+        scrape();
         aHangingAgentIsNotWaitedFor();
         List<String> instances = instances();
 
@@ -48,7 +49,12 @@ class DoctorOverloadTest extends HaMachinesTestBase {
         note("  a complete verdict that names the busy program in " + verdicts + " of " + RUNS + " runs");
         softly.assertThat(verdicts).isGreaterThanOrEqualTo(RUNS - RUNS / 20);
 
+        // This leaves probes running, which must neither delay the scrape nor hide the cable from the next doctor.
+        JsonNode hurried = doctor(two, " --timeout 5");
+        softly.assertThat(codes(hurried)).as("%s", hurried).isSubsetOf(truths);
+        softly.assertThat(hurried.path("status").asText()).isIn("unknown", "warning");
         three.unplug(1);
+        scrape();
         one.await("corosync-cfgtool -s | grep disconnected");
         JsonNode faulty = doctor(one, "");
         softly.assertThat(codes(faulty)).as("%s", faulty).startsWith(NO_CARRIER).contains(OVERLOAD);
@@ -56,11 +62,6 @@ class DoctorOverloadTest extends HaMachinesTestBase {
         softly.assertThat(codes(faulty)).as("%s", faulty).isSubsetOf(truths);
         theOtherReadersAnswer();
 
-        // This comes last, because it leaves probes running whose results the next caller shares.
-        JsonNode hurried = doctor(two, " --timeout 5");
-        truths.add(LINK_DOWN);
-        softly.assertThat(codes(hurried)).as("%s", hurried).isSubsetOf(truths);
-        softly.assertThat(hurried.path("status").asText()).isIn("unknown", "warning");
         one.output("systemctl stop 'busy@*'");
         softly.assertThat(instances()).isEqualTo(instances);
         softly.assertAll();
@@ -75,9 +76,13 @@ class DoctorOverloadTest extends HaMachinesTestBase {
         three.output("kill -CONT $(" + mainPid("quorate-api") + ')');
     }
 
-    private void theOtherReadersAnswer() {
+    private void scrape() {
         softly.assertThat(timed(two, "curl -skm 10 https://localhost:8006/metrics"))
                 .contains("ha_cluster_scrape_success");
+    }
+
+    private void theOtherReadersAnswer() {
+        scrape();
         softly.assertThat(timed(two, "quorate history")).contains("HA on ");
         softly.assertThat(timed(two, "grep -m1 ^data: <(curl -skNm 90 https://localhost:8006/events 2>&1)"))
                 .contains(OVERLOAD);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.PreflightFacts;
@@ -24,10 +25,16 @@ public final class NodeFactsCollector {
     public static final Duration FRESH = Duration.ofSeconds(1);
 
     /**
-     * The time for which a scrape waits on an overloaded machine. Prometheus gives up after 10 s by default, and such a
-     * machine needs several of them for the handshake and the response.
+     * The age of a run at which a scrape stops waiting for it. Prometheus gives up after 10 s by default, and an
+     * overloaded machine needs several of them for the handshake and the response, above all while the probes run.
      */
     private static final Duration SCRAPE_LIMIT = Duration.ofSeconds(4);
+
+    /**
+     * The age up to which a request shares a run. Only runs on an overloaded machine get older, and they would not show
+     * what the operator has just seen or changed.
+     */
+    private static final Duration MAX_SHARED_AGE = Duration.ofSeconds(5);
 
     /** The time that is reserved for falling back to the previous preflight. */
     private static final int PREFLIGHT_MARGIN_MS = 100;
@@ -49,23 +56,25 @@ public final class NodeFactsCollector {
                 throws IOException;
     }
 
-    private record Run(StagedProbeRunner runner, ProbeDeadline deadline, Future<NodeFacts> facts) {}
+    private record Run(long beganNanos, StagedProbeRunner runner, ProbeDeadline deadline, Future<NodeFacts> facts) {}
 
     private final NodePaths nodePaths;
     private final ProbeExecutor probeExecutor = new ProbeExecutor();
     private final DiskProbe diskProbe = new DiskProbe();
     private final ServiceProbe serviceProbe = new ServiceProbe();
     private final PreflightSource preflightSource;
+    private final LongSupplier nanoClock;
     private @Nullable Run last;
     private volatile ProbeDeadline lastIsFresh = ProbeDeadline.fixed(Duration.ZERO);
 
     public NodeFactsCollector(NodePaths nodePaths) {
-        this(nodePaths, new PreflightProbe(ProbeClock.SYSTEM)::inspect);
+        this(nodePaths, new PreflightProbe(ProbeClock.SYSTEM)::inspect, System::nanoTime);
     }
 
-    NodeFactsCollector(NodePaths nodePaths, PreflightSource preflightSource) {
+    NodeFactsCollector(NodePaths nodePaths, PreflightSource preflightSource, LongSupplier nanoClock) {
         this.nodePaths = nodePaths;
         this.preflightSource = preflightSource;
+        this.nanoClock = nanoClock;
     }
 
     /** Returns the time since this process started. */
@@ -102,7 +111,7 @@ public final class NodeFactsCollector {
      * impatient caller cannot spoil the result for others.
      *
      * @param isRoutine whether nobody has asked for the collection. It then writes to a healthy disk only once an hour,
-     *     and accepts an older preflight.
+     *     and accepts an older run and an older preflight.
      */
     public NodeFacts gather(Duration budget, Duration limit, boolean isRoutine) {
         return gather(budget, limit, isRoutine, new ConfigFileProbe(nodePaths));
@@ -110,8 +119,9 @@ public final class NodeFactsCollector {
 
     /** Does the same for a caller that also needs corosync.conf, so that the file is parsed once. */
     public NodeFacts gather(Duration budget, Duration limit, boolean isRoutine, ConfigFileProbe conf) {
-        Run run = joinOrStart(budget, isRoutine, conf);
-        ProbeDeadline deadline = ProbeDeadline.of(budget, limit);
+        ProbeDeadline end = ProbeDeadline.fixed(limit);
+        Run run = isRoutine ? joinOrStart(budget, true, conf) : recentRun(budget, end, conf);
+        ProbeDeadline deadline = ProbeDeadline.of(budget, end.limit());
         Future<Optional<PreflightFacts>> preflight = ProbeDeadline.begin(
                 NodeFacts.PREFLIGHT,
                 () -> preflightSource.inspect(
@@ -119,7 +129,7 @@ public final class NodeFactsCollector {
                         run.runner.awaitHaFiles().orElse(null),
                         isRoutine,
                         deadline.less(PREFLIGHT_MARGIN_MS)));
-        NodeFacts facts = await(run, limit, () -> deadline.extendIfSlowed(AFTER_PROGRESS));
+        NodeFacts facts = await(run, end.limit(), () -> deadline.extendIfSlowed(AFTER_PROGRESS));
         try {
             return deadline.await(preflight).map(facts::withPreflight).orElse(facts);
         } catch (IOException failed) {
@@ -131,7 +141,30 @@ public final class NodeFactsCollector {
 
     /** Collects the facts for a scrape. No metric needs the preflight, which would start many programs each time. */
     public NodeFacts gatherForMetrics() {
-        return await(joinOrStart(USUAL_BUDGET, false, new ConfigFileProbe(nodePaths)), SCRAPE_LIMIT, () -> {});
+        Run run = joinOrStart(USUAL_BUDGET, false, new ConfigFileProbe(nodePaths));
+        return await(run, SCRAPE_LIMIT.minus(age(run)), () -> {});
+    }
+
+    /**
+     * Waits for the end of a run that is too old, because two runs would only slow each other, and returns the next. A
+     * caller who has no time for that gets the old run, which is better than no facts.
+     */
+    private Run recentRun(Duration budget, ProbeDeadline end, ConfigFileProbe conf) {
+        Run run = joinOrStart(budget, false, conf);
+        if (age(run).compareTo(MAX_SHARED_AGE) <= 0 || !hasTimeToRepeat(run, end)) {
+            return run;
+        }
+        NodeFacts _ = await(run, end.limit().dividedBy(2), () -> {});
+        return run.facts.isDone() && hasTimeToRepeat(run, end) ? successorOf(run, budget, conf) : run;
+    }
+
+    /** The next run may take half as long again, because it competes with the preflight. */
+    private boolean hasTimeToRepeat(Run run, ProbeDeadline end) {
+        return age(run).multipliedBy(3).dividedBy(2).compareTo(end.limit()) < 0;
+    }
+
+    private Duration age(Run run) {
+        return Duration.ofNanos(nanoClock.getAsLong() - run.beganNanos);
     }
 
     private NodeFacts await(Run run, Duration limit, Runnable meanwhile) {
@@ -146,17 +179,23 @@ public final class NodeFactsCollector {
     }
 
     private synchronized Run joinOrStart(Duration budget, boolean isRoutine, ConfigFileProbe conf) {
-        if (last == null || (last.facts.isDone() && lastIsFresh.isOver())) {
-            ProbeDeadline deadline = ProbeDeadline.of(budget);
-            probeExecutor.onResult(() -> deadline.extendIfSlowed(AFTER_PROGRESS));
-            StagedProbeRunner runner =
-                    new StagedProbeRunner(nodePaths, probeExecutor, diskProbe, isRoutine, serviceProbe, deadline);
-            last = new Run(runner, deadline, ProbeDeadline.begin("probes", () -> {
-                NodeFacts facts = runner.run(conf);
-                lastIsFresh = ProbeDeadline.fixed(FRESH);
-                return facts;
-            }));
-        }
+        return last == null || (last.facts.isDone() && lastIsFresh.isOver()) ? start(budget, isRoutine, conf) : last;
+    }
+
+    private synchronized Run successorOf(Run ended, Duration budget, ConfigFileProbe conf) {
+        return ended.equals(last) ? start(budget, false, conf) : joinOrStart(budget, false, conf);
+    }
+
+    private Run start(Duration budget, boolean isRoutine, ConfigFileProbe conf) {
+        ProbeDeadline deadline = ProbeDeadline.of(budget);
+        probeExecutor.onResult(() -> deadline.extendIfSlowed(AFTER_PROGRESS));
+        StagedProbeRunner runner =
+                new StagedProbeRunner(nodePaths, probeExecutor, diskProbe, isRoutine, serviceProbe, deadline);
+        last = new Run(nanoClock.getAsLong(), runner, deadline, ProbeDeadline.begin("probes", () -> {
+            NodeFacts facts = runner.run(conf);
+            lastIsFresh = ProbeDeadline.fixed(FRESH);
+            return facts;
+        }));
         return last;
     }
 }

@@ -64,10 +64,12 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector.Wa
         CorosyncSettings written = written(conf, probeDeadline);
         ask(written.nodes(), written, asked, probeDeadline);
         Runnable progress = () -> patience.progress().accept(awaited(gathering, asked));
+        ProbeDeadline ofThisNode = probeDeadline.copy().less(-500);
         NodeFacts facts;
         try {
-            facts = probeDeadline.less(-500).await(gathering, () -> {
-                // The probes bound their own time, which grows while they make progress.
+            facts = ofThisNode.await(gathering, () -> {
+                // The probes bound their own time, which can exceed the budget even after an overload has ended.
+                ofThisNode.extend(NodeFactsCollector.USUAL_BUDGET);
                 probeDeadline.extendIfSlowed(NodeFactsCollector.USUAL_BUDGET);
                 progress.run();
             });
