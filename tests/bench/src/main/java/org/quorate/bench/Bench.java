@@ -1,5 +1,8 @@
 package org.quorate.bench;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +33,7 @@ public final class Bench {
             case RING -> compare(options, RingBenchmark::measure, clients(options));
             case FAILURES -> compare(options, FailoverBenchmark::measure, clients(options));
             case CLIENT_LIMIT -> compare(options, ClientLimitBenchmark::measure, clients(options));
-            case FILES -> compare(options, PmxcfsBenchmark::measure, fileSystems(options));
+            case FILES -> compareAll(options, PmxcfsBenchmark::measure, fileSystems(options));
             case IDLE -> compareAll(options, IdleRingBenchmark::measure, "no clients; all rings run at the same time");
             case NODE ->
                 compareAll(options, IdleNodeBenchmark::measure, "the averages of three Debian machines in containers");
@@ -44,27 +47,47 @@ public final class Bench {
         compareAll(options, rounds -> rounds.forEach(round -> run.accept(round.announced())), method);
     }
 
-    /** @param run receives the rounds in their order, in which the kinds alternate */
+    /** @param run receives the rounds of one cluster size in their order, in which the kinds alternate */
     private static void compareAll(BenchOptions options, Consumer<List<BenchRound>> run, String method) {
         requirePrerequisites();
-        BenchResultTable results = new BenchResultTable(options.kinds());
+        BenchResultTable results = new BenchResultTable();
+        for (int nodes : options.nodes()) {
+            List<BenchCandidate> kinds = options.kinds().stream()
+                    .filter(kind -> kind.nodes() == nodes)
+                    .toList();
+            run.accept(rounds(options, kinds, results));
+            System.out.printf(
+                    "%d nodes in namespaces on one bridge, %d CPUs, %d round(s), %.1f s per measurement%n%s%n",
+                    nodes,
+                    Runtime.getRuntime().availableProcessors(),
+                    options.rounds(),
+                    options.floodMillis() / 1e3,
+                    method);
+            results.print(kinds, System.out);
+            System.out.println();
+        }
+        options.plot().ifPresent(file -> write(file, ScalingPlot.of(options, results)));
+    }
+
+    private static List<BenchRound> rounds(BenchOptions options, List<BenchCandidate> kinds, BenchResultTable results) {
         List<BenchRound> rounds = new ArrayList<>();
         for (BenchOptions.Crypto crypto : options.cryptos()) {
             for (int number = 1; number <= options.rounds(); number++) {
-                for (BenchCandidate benchCandidate : options.kinds()) {
+                for (BenchCandidate benchCandidate : kinds) {
                     rounds.add(new BenchRound(options, number, benchCandidate, crypto, results));
                 }
             }
         }
-        run.accept(rounds);
-        System.out.printf(
-                "%d nodes in namespaces on one bridge, %d CPUs, %d round(s), %.1f s per measurement%n%s%n",
-                options.nodes(),
-                Runtime.getRuntime().availableProcessors(),
-                options.rounds(),
-                options.floodMillis() / 1e3,
-                method);
-        results.print(System.out);
+        return rounds;
+    }
+
+    private static void write(Path file, String text) {
+        try {
+            Files.writeString(file, text);
+        } catch (IOException e) {
+            System.err.println("bench: cannot write " + file + ": " + e);
+            System.exit(1);
+        }
     }
 
     private static void requirePrerequisites() {

@@ -15,6 +15,8 @@ record BenchCandidate(String heading, Program program, List<NodeImplementation> 
     /** The program that runs on each node. */
     enum Program {
         DAEMON,
+        /** The programs of another build of Quorate. */
+        BASELINE,
         /** The daemon without its flight recorder, which shows what the recorder costs. */
         UNRECORDED_DAEMON,
         /** An application that embeds a Quorate node. */
@@ -25,7 +27,7 @@ record BenchCandidate(String heading, Program program, List<NodeImplementation> 
         JGROUPS_SEQUENCER;
 
         boolean isDaemon() {
-            return this == DAEMON || this == UNRECORDED_DAEMON;
+            return this == DAEMON || this == BASELINE || this == UNRECORDED_DAEMON;
         }
     }
 
@@ -36,6 +38,7 @@ record BenchCandidate(String heading, Program program, List<NodeImplementation> 
             case "real" ->
                 new BenchCandidate("corosync", Program.DAEMON, Collections.nCopies(nodes, NodeImplementation.REAL));
             case "quorate" -> new BenchCandidate("Quorate", Program.DAEMON, ours);
+            case "baseline" -> new BenchCandidate(word, Program.BASELINE, ours);
             case "unrecorded" -> new BenchCandidate(word, Program.UNRECORDED_DAEMON, ours);
             case "embedded" -> new BenchCandidate(word, Program.EMBEDDED, ours);
             case "jgroups" -> new BenchCandidate("JGroups", Program.JGROUPS, ours);
@@ -65,6 +68,14 @@ record BenchCandidate(String heading, Program program, List<NodeImplementation> 
                         Collections.nCopies(Integer.parseInt(counts[0]), NodeImplementation.REAL).stream(),
                         Collections.nCopies(Integer.parseInt(counts[1]), NodeImplementation.QUORATE).stream())
                 .toList();
+    }
+
+    int nodes() {
+        return kinds.size();
+    }
+
+    boolean isBaseline() {
+        return program == Program.BASELINE;
     }
 
     boolean hasCorosync() {

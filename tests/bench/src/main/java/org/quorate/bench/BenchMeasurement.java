@@ -18,6 +18,7 @@ enum BenchMeasurement {
     LOSS(BenchSuite.FAILURES),
     CABLE(BenchSuite.FAILURES),
     SILENCE(BenchSuite.FAILURES),
+    OVERWRITE(BenchSuite.FILES),
     NEW(BenchSuite.FILES),
     REPLACED(BenchSuite.FILES),
     WRITERS(BenchSuite.FILES),

@@ -10,18 +10,8 @@ import java.util.Map;
 
 /** Collects all measured values, and prints their medians side by side. */
 final class BenchResultTable {
-    private final List<BenchCandidate> contenders;
     private final Map<BenchOptions.Crypto, Map<String, Map<BenchCandidate, List<Double>>>> values =
             new EnumMap<>(BenchOptions.Crypto.class);
-
-    /**
-     * Creates an empty table.
-     *
-     * @param contenders the columns in order; ratios are relative to the first
-     */
-    BenchResultTable(List<BenchCandidate> contenders) {
-        this.contenders = List.copyOf(contenders);
-    }
 
     void add(BenchOptions.Crypto crypto, String what, BenchCandidate benchCandidate, double value) {
         row(crypto, what, benchCandidate).add(value);
@@ -40,7 +30,15 @@ final class BenchResultTable {
         row.add(worst);
     }
 
-    void print(PrintStream out) {
+    /** Returns the median of a row's values, or NaN if there are none. */
+    double medianOf(BenchOptions.Crypto crypto, String what, BenchCandidate benchCandidate) {
+        return median(values.getOrDefault(crypto, Map.of())
+                .getOrDefault(what, Map.of())
+                .getOrDefault(benchCandidate, List.of()));
+    }
+
+    /** @param contenders the columns in order; ratios are relative to the first */
+    void print(List<BenchCandidate> contenders, PrintStream out) {
         values.forEach((crypto, rows) -> {
             out.printf("%ncrypto %s/%s%n  %-42s", crypto.cipher, crypto.hash, "median");
             out.printf(" %12s", contenders.getFirst().heading());
@@ -49,8 +47,11 @@ final class BenchResultTable {
                     .forEach(benchCandidate -> out.printf(" %12s %7s", benchCandidate.heading(), "ratio"));
             out.println();
             rows.forEach((what, measured) -> {
+                if (contenders.stream().noneMatch(measured::containsKey)) {
+                    return;
+                }
                 List<Double> medians = contenders.stream()
-                        .map(benchCandidate -> median(measured.getOrDefault(benchCandidate, List.of())))
+                        .map(benchCandidate -> medianOf(crypto, what, benchCandidate))
                         .toList();
                 double first = medians.getFirst();
                 out.printf("  %-42s %12s", what, format(first));

@@ -1,8 +1,10 @@
 package org.quorate.bench;
 
+import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.quorate.system.Cluster;
 import org.quorate.system.NodeImplementation;
+import org.quorate.system.QuorateBuild;
 import org.quorate.system.RingSettings;
 
 /** One round of one contender with one crypto setting, and the table that collects its results. */
@@ -32,7 +34,21 @@ record BenchRound(
 
     /** @param name the directory of the ring's files */
     Cluster cluster(String name, RingSettings settings) {
-        return Cluster.of(name, settings, contender.kinds().toArray(NodeImplementation[]::new));
+        Cluster cluster = Cluster.of(name, settings, contender.kinds().toArray(NodeImplementation[]::new));
+        cluster.quorateNodes().forEach(node -> node.use(build()));
+        return cluster;
+    }
+
+    /** Returns the build that the contender's Quorate nodes run. */
+    QuorateBuild build() {
+        return contender.isBaseline()
+                ? QuorateBuild.launchedBy(options.baseline().orElseThrow())
+                : QuorateBuild.CURRENT;
+    }
+
+    /** Returns the package that the contender's machines install. */
+    Path debianPackage() {
+        return (contender.isBaseline() ? options.baselinePackage() : options.debianPackage()).orElseThrow();
     }
 
     /** Returns whether any of these rows is selected. */

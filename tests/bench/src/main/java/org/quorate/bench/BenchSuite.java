@@ -7,15 +7,15 @@ enum BenchSuite {
     RING(
             "",
             List.of(64, 1400, 8192, 61440, 1 << 20),
-            "--kinds --crypto --rounds --rows --sizes --nodes --pings --control"),
+            "--kinds --baseline --crypto --rounds --rows --sizes --nodes --pings --control"),
     FAILURES(
             "--failures",
             List.of(64, 1400, 61440),
-            "--kinds --crypto --rounds --rows --sizes --cuts --loss --loss-seconds"),
-    FILES("--files", List.of(), "--kinds --crypto --rounds --rows --original-pmxcfs"),
-    CLIENT_LIMIT("--client-limit", List.of(64, 1400), "--kinds --crypto --rounds --sizes --nodes"),
-    IDLE("--idle", List.of(), "--kinds --crypto --rounds"),
-    NODE("--node", List.of(), "--rounds --package"),
+            "--kinds --baseline --crypto --rounds --rows --sizes --cuts --loss --loss-seconds"),
+    FILES("--files", List.of(), "--kinds --baseline --crypto --rounds --rows --nodes --plot --original-pmxcfs"),
+    CLIENT_LIMIT("--client-limit", List.of(64, 1400), "--kinds --baseline --crypto --rounds --sizes --nodes"),
+    IDLE("--idle", List.of(), "--kinds --baseline --crypto --rounds"),
+    NODE("--node", List.of(), "--rounds --package --baseline-package"),
     MICRO("--micro", List.of(), "");
 
     /** The option that selects this suite. */

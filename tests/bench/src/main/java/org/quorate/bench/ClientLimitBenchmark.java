@@ -22,16 +22,20 @@ final class ClientLimitBenchmark {
         try (Cluster cluster = benchRound.cluster(benchRound.settings())) {
             cluster.form();
             BenchTrafficGenerator traffic = new BenchTrafficGenerator(cluster.joinGroupByLibcpg(
-                    GROUP, IntStream.rangeClosed(1, options.nodes()).toArray()));
+                    GROUP,
+                    IntStream.rangeClosed(1, benchRound.contender().nodes()).toArray()));
             traffic.warmUp(options);
             costs.forEach((size, cost) -> {
                 String name = BenchTrafficGenerator.name(size);
-                double bound = bound(cost, options.nodes(), Runtime.getRuntime().availableProcessors());
+                double bound = bound(
+                        cost,
+                        benchRound.contender().nodes(),
+                        Runtime.getRuntime().availableProcessors());
                 double reached = traffic.flood(options.floodMillis(), size).rate();
                 benchRound.put(name + " sent a CPU second", 1e9 / cost.sendingNanos());
                 benchRound.put(name + " taken a CPU second", 1e9 / cost.takingNanos());
                 benchRound.put(name + " sent and taken a CPU second", 1e9 / (cost.sendingNanos() + cost.takingNanos()));
-                benchRound.put(name + " bound of " + options.nodes() + " clients, msg/s", bound);
+                benchRound.put(name + " bound of " + benchRound.contender().nodes() + " clients, msg/s", bound);
                 benchRound.put(name + " reached, msg/s", reached);
                 benchRound.put(name + " reached, % of the bound", 100 * reached / bound);
             });
@@ -54,6 +58,7 @@ final class ClientLimitBenchmark {
         Map<Integer, NativeCpgClient.Cost> costs = new LinkedHashMap<>();
         try (Cluster cluster = Cluster.of(
                 "bench", benchRound.settings(), benchRound.contender().kinds().getFirst())) {
+            cluster.quorateNodes().forEach(node -> node.use(benchRound.build()));
             cluster.form();
             try (NativeCpgClient client = cluster.node(1).openLibcpg(GROUP)) {
                 client.join(GROUP);

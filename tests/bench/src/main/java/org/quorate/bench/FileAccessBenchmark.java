@@ -16,7 +16,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.quorate.system.PmxcfsNode;
 
-/** Measures what programs see that read and write small files, while pmxcfs runs on all three nodes. */
+/** Measures what programs see that read and write small files, while pmxcfs runs on all nodes. */
 final class FileAccessBenchmark {
     private static final int WRITERS = 8;
     private static final int PIECES = 1000;
@@ -145,7 +145,7 @@ final class FileAccessBenchmark {
         if (Integer.parseInt(Files.readString(counter)) != updates) {
             throw new AssertionError("the counter is " + Files.readString(counter) + " after " + updates + " updates");
         }
-        round.put("locked updates from 3 nodes /s", updates / seconds());
+        round.put("locked updates from " + files.size() + " nodes /s", updates / seconds());
     }
 
     private static boolean tryLock(Path lock) throws IOException {

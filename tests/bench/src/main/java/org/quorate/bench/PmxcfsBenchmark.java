@@ -9,7 +9,7 @@ import org.quorate.system.CorosyncTestNode;
 import org.quorate.system.Deadline;
 import org.quorate.system.PmxcfsNode;
 
-/** Measures pmxcfs in a ring of three nodes. Each group of rows starts with new processes and new databases. */
+/** Measures pmxcfs on all nodes of a ring. Each group of rows starts with new processes and new databases. */
 final class PmxcfsBenchmark {
     static final Duration LIMIT = Duration.ofSeconds(30);
     static final String CONF = "totem {\n  cluster_name: interop\n  config_version: 1\n}\n";
@@ -21,7 +21,16 @@ final class PmxcfsBenchmark {
 
     private PmxcfsBenchmark() {}
 
-    static void measure(BenchRound round) {
+    static void measure(List<BenchRound> rounds) {
+        OverwriteBenchmark.measure(rounds);
+        for (BenchRound round : rounds) {
+            if (!round.options().rows().equals(List.of(BenchMeasurement.OVERWRITE))) {
+                measureInNewRing(round.announced());
+            }
+        }
+    }
+
+    private static void measureInNewRing(BenchRound round) {
         try (Cluster cluster = round.cluster(round.settings())) {
             cluster.form();
             if (FileAccessBenchmark.isWanted(round)) {
@@ -40,13 +49,7 @@ final class PmxcfsBenchmark {
     }
 
     private static void measure(BenchRound round, Cluster cluster, Rows rows) {
-        List<PmxcfsNode> files = cluster.nodes().stream()
-                .map(node -> round.options()
-                        .originalPmxcfs()
-                        .filter(program -> node instanceof CorosyncTestNode)
-                        .map(program -> PmxcfsNode.original(node, program))
-                        .orElseGet(() -> new PmxcfsNode(node)))
-                .toList();
+        List<PmxcfsNode> files = fileSystems(round, cluster);
         try {
             rows.measure(round, files);
         } catch (IOException e) {
@@ -54,6 +57,19 @@ final class PmxcfsBenchmark {
         } finally {
             files.forEach(PmxcfsNode::discard);
         }
+    }
+
+    /** Returns the file system of each node, which is not started yet. */
+    static List<PmxcfsNode> fileSystems(BenchRound round, Cluster cluster) {
+        List<PmxcfsNode> files = cluster.nodes().stream()
+                .map(node -> round.options()
+                        .originalPmxcfs()
+                        .filter(program -> node instanceof CorosyncTestNode)
+                        .map(program -> PmxcfsNode.original(node, program))
+                        .orElseGet(() -> new PmxcfsNode(node)))
+                .toList();
+        files.forEach(each -> each.use(round.build()));
+        return files;
     }
 
     /** Starts the file systems, and waits until they have exchanged their trees. */

@@ -68,10 +68,10 @@ final class RingBenchmark {
 
     /** Joins one client on each node to the group, and returns them with that of node 1 first. */
     private List<CpgClient> join() {
-        int nodes = benchRound.options().nodes();
+        int nodes = benchRound.contender().nodes();
         int[] ids = IntStream.rangeClosed(1, nodes).toArray();
         return switch (benchRound.contender().program()) {
-            case DAEMON, UNRECORDED_DAEMON ->
+            case DAEMON, BASELINE, UNRECORDED_DAEMON ->
                 benchRound.options().controlSocket()
                         ? cluster.joinGroup(GROUP, ids)
                         : cluster.joinGroupByLibcpg(GROUP, ids);

@@ -55,7 +55,7 @@ final class TreeSizeBenchmark {
     }
 
     static void measureLargeFiles(BenchRound round, List<PmxcfsNode> files) throws IOException {
-        PmxcfsBenchmark.start(files.subList(0, 2));
+        PmxcfsBenchmark.start(files.subList(0, files.size() - 1));
         new TreeSizeBenchmark(round, files).growAndShrink();
     }
 

@@ -38,6 +38,25 @@ class BenchOptionsTest {
     }
 
     @Test
+    void comparesWithTheBaselineInEachSize() {
+        assertThat(BenchOptions.parse("--files", "--nodes", "9,3", "--baseline", "/bin/sh")
+                        .kinds())
+                .extracting(kind -> kind.heading() + " " + kind.nodes())
+                .containsExactly("baseline 3", "Quorate 3", "baseline 9", "Quorate 9");
+    }
+
+    @Test
+    void givesEachKindItsPackage() {
+        BenchOptions options = BenchOptions.parse("--node", "--package", "/bin/sh", "--baseline-package", "/bin/ls");
+
+        assertThat(options.kinds())
+                .extracting(kind -> new BenchRound(options, 1, kind, BenchOptions.Crypto.AES256, new BenchResultTable())
+                        .debianPackage()
+                        .toString())
+                .containsExactly("/bin/ls", "/bin/sh");
+    }
+
+    @Test
     void choosesRows() {
         assertThat(BenchOptions.parse("--rows", "small", "--files").rows())
                 .containsExactly(
@@ -51,11 +70,16 @@ class BenchOptionsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             --crypto rot13                  | --crypto: 'rot13' is not one of
             --rounds                        | --rounds needs a value
-            --nodes 17                      | --nodes: '17' is not a number from 3 to 16
+            --nodes 3,33                    | --nodes: '33' is not a number from 3 to 32
             --seconds NaN                   | --seconds: 'NaN' is not a duration
             --nodes 4 --kinds 1+2           | 1+2 has 3 nodes, but the rings have 4
             --kinds real,real               | contains a duplicate
-            --files --nodes 4               | --nodes cannot be used with --files
+            --failures --nodes 4            | --nodes cannot be used with --failures
+            --kinds baseline                | baseline needs --baseline FILE
+            --kinds real --baseline /bin/sh | --kinds does not list baseline
+            --baseline /                    | --baseline: / is not an executable file
+            --files --plot a.svg            | --plot needs the row overwrite, several numbers
+            --files --nodes 3,5 --crypto none --plot /no/a.svg | /no/a.svg is not a file in an existing directory
             --files --failures              | --files cannot be used with --failures
             --failures --kinds jgroups      | jgroups has no daemon
             --rows kill                     | 'kill' is not one of start, idle

@@ -21,6 +21,7 @@ public final class PmxcfsNode implements AutoCloseable {
     private final ClusterNode node;
     private final Path directory;
     private final Path corosyncConf;
+    private QuorateBuild build = QuorateBuild.CURRENT;
     private @Nullable Path original;
     private @Nullable Process process;
 
@@ -71,6 +72,11 @@ public final class PmxcfsNode implements AutoCloseable {
         return files;
     }
 
+    /** Makes a separate pmxcfs run this build from its next start on. */
+    public void use(QuorateBuild next) {
+        build = next;
+    }
+
     private void prepare(String text) throws IOException {
         Files.createDirectories(corosyncConf.getParent());
         Files.writeString(corosyncConf, text);
@@ -82,22 +88,32 @@ public final class PmxcfsNode implements AutoCloseable {
      * @param text the text of the local corosync.conf, which is imported into an empty database
      */
     public void start(String text) {
+        startAll(List.of(this), text);
+    }
+
+    /** Works like {@link #start(String)}, but starts all these at the same time. */
+    public static void startAll(List<PmxcfsNode> all, String text) {
         try {
-            prepare(text);
-            start();
+            for (PmxcfsNode each : all) {
+                each.prepare(text);
+                each.launch(List.of());
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        all.forEach(PmxcfsNode::awaitMount);
     }
 
     /** Starts pmxcfs with the existing local corosync.conf, and waits until it is mounted. */
     public void start() {
         launch(List.of());
+        awaitMount();
     }
 
     /** Starts pmxcfs in local mode ({@code pmxcfs -l}), and waits until it is mounted. */
     public void startInLocalMode() {
         launch(List.of("-l"));
+        awaitMount();
     }
 
     private void launch(List<String> flags) {
@@ -114,8 +130,11 @@ public final class PmxcfsNode implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Process started = process;
-        Runtime.getRuntime().addShutdownHook(new Thread(started::destroyForcibly));
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+    }
+
+    private void awaitMount() {
+        Process started = running();
         Deadline.measuredIn(Duration.ofSeconds(90))
                 .await(this + " to be mounted", () -> Files.exists(pidFile()) || !started.isAlive(), this::log);
         if (!started.isAlive()) {
@@ -127,8 +146,7 @@ public final class PmxcfsNode implements AutoCloseable {
         if (original != null) {
             return ProxmoxPathSandbox.around(directory, name(), node.address(), List.of(original.toString(), "-f"));
         }
-        return JavaCommand.pmxcfs(
-                Stream.concat(Stream.of("-f"), Stream.of(options())).toArray(String[]::new));
+        return build.pmxcfs(Stream.concat(Stream.of("-f"), Stream.of(options())).toArray(String[]::new));
     }
 
     private String[] options() {

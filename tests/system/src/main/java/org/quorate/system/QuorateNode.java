@@ -17,12 +17,18 @@ public final class QuorateNode extends ClusterNode {
 
     private final Path controlSocket;
     private int clients;
+    private QuorateBuild build = QuorateBuild.CURRENT;
     private List<String> optionsOfFiles = List.of();
 
     QuorateNode(int id, TestNetworkNamespace namespace, Path directory) {
         super(id, namespace, directory);
         // The socket is not in the node's directory, because the length of a socket path is limited.
         controlSocket = Path.of(System.getProperty("java.io.tmpdir"), namespace + ".sock");
+    }
+
+    /** Makes the daemon run this build from its next start on. */
+    public void use(QuorateBuild next) {
+        build = next;
     }
 
     /** Makes the daemon run pmxcfs in its own process from its next start on. */
@@ -32,8 +38,8 @@ public final class QuorateNode extends ClusterNode {
 
     @Override
     List<String> daemonCommand() {
-        Stream<String> program = Stream.concat(
-                Stream.of("env", "MALLOC_ARENA_MAX=2"), JavaCommand.daemon(!optionsOfFiles.isEmpty()).stream());
+        Stream<String> program =
+                Stream.concat(Stream.of("env", "MALLOC_ARENA_MAX=2"), build.daemon(!optionsOfFiles.isEmpty()).stream());
         Stream<String> arguments = Stream.of(
                 "-f",
                 "-c",
