@@ -1,5 +1,7 @@
 package org.quorate.base;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Identifies one configuration of a Totem ring (spec 20 §2.1). It takes 12 bytes on the wire: the representative (u32)
  * and the sequence number (u64).
@@ -14,6 +16,17 @@ public record RingId(int rep, long seq) {
 
     /** The value that means that no ring has been formed yet. */
     public static final RingId NONE = new RingId(0, 0);
+
+    /** Ids are compared for each packet, and a record's generated method is slow without the optimizing compiler. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof RingId that && rep == that.rep && seq == that.seq;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * rep + Long.hashCode(seq);
+    }
 
     /** Formats the id as corosync's tools do: {@code <rep hex>.<seq hex>}, for example {@code 1.2b}. */
     @Override

@@ -3,13 +3,18 @@ package org.quorate.simulation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.base.RandomSource;
+import org.quorate.base.log.Level;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.KnetParameters;
 import org.quorate.config.LinkParameters;
@@ -27,8 +32,13 @@ public final class SimulatedCluster {
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final Map<Integer, MalformedPacketSender> impostors = new HashMap<>();
     private final List<Member> members;
+    private final Map<Integer, Integer> positions = new HashMap<>();
     private final int[] ports = new int[LinkParameters.MAX_LINKS];
     private final SimulationObserver observer;
+
+    /** The levels that the observer wants. They are kept here, because a node asks several times for each packet. */
+    private final Map<LogSubsystem, Set<Level>> logged = new EnumMap<>(LogSubsystem.class);
+
     private final long seed;
     private final long recordingBytes;
     private final RandomSource random;
@@ -50,6 +60,7 @@ public final class SimulatedCluster {
         mostAtOnce = TimeProgress.bound(hosts.size());
         for (int i = 0; i < hosts.size(); i++) {
             nodes.add(new SimulatedNode(this, i, hosts.get(i), RandomSource.seeded(random.nextLong())));
+            positions.putIfAbsent(nodes.get(i).nodeId(), i);
         }
         this.members = nodes.stream().map(node -> itself(node.configuration())).toList();
         KnetParameters knet = nodes.getFirst().configuration().knet();
@@ -354,6 +365,16 @@ public final class SimulatedCluster {
         return observer;
     }
 
+    boolean isLogEnabled(LogSubsystem subsystem, Level level) {
+        Set<Level> levels = logged.get(subsystem);
+        if (levels == null) {
+            levels = EnumSet.allOf(Level.class);
+            levels.removeIf(each -> !observer.isLogEnabled(subsystem, each));
+            logged.put(subsystem, levels);
+        }
+        return levels.contains(level);
+    }
+
     SimulationFingerprint hash() {
         return hash;
     }
@@ -362,13 +383,17 @@ public final class SimulatedCluster {
         return network;
     }
 
-    int positionOf(int nodeId) {
-        for (int i = 0; i < members.size(); i++) {
-            if (members.get(i).nodeId() == nodeId) {
-                return i;
-            }
+    /**
+     * Returns the index of a machine in {@link #nodes}.
+     *
+     * @throws IllegalArgumentException if none has this node id
+     */
+    public int positionOf(int nodeId) {
+        Integer position = positions.get(nodeId);
+        if (position == null) {
+            throw new IllegalArgumentException("no node " + Integer.toUnsignedString(nodeId) + " in this cluster");
         }
-        throw new IllegalArgumentException("no node " + Integer.toUnsignedString(nodeId) + " in this cluster");
+        return position;
     }
 
     void onIncarnation(SimulatedNode node) {

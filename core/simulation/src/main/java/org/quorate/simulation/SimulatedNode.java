@@ -181,6 +181,13 @@ public final class SimulatedNode implements NodeOutputs {
         return node != null && !node.hasExited() && !isMuted;
     }
 
+    /** Returns whether the process runs and reports quorum to its clients. */
+    public boolean isQuorate() {
+        return isRunning()
+                && node().services().quorum().isQuorate()
+                && node().services().quorum().view().length > 0;
+    }
+
     /** Returns whether a clean shutdown is in progress. */
     public boolean isStopping() {
         return isStopping;
@@ -641,7 +648,7 @@ public final class SimulatedNode implements NodeOutputs {
 
     @Override
     public boolean isLogEnabled(LogSubsystem subsystem, Level level) {
-        return cluster.observer().isLogEnabled(subsystem, level);
+        return cluster.isLogEnabled(subsystem, level);
     }
 
     @Override

@@ -28,6 +28,15 @@ public final class SimulationFingerprint {
         return extend(BASIS, bytes, offset, length);
     }
 
+    /** Returns the fingerprint of a sequence of numbers. */
+    public static long ofWords(long... words) {
+        long value = BASIS;
+        for (long word : words) {
+            value = step(value, word);
+        }
+        return value;
+    }
+
     private static long extend(long start, byte[] bytes, int offset, int length) {
         long value = step(start, length);
         int end = offset + length;

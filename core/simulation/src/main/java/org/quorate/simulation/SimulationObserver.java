@@ -14,7 +14,7 @@ public interface SimulationObserver {
     /** An observer that ignores everything. */
     SimulationObserver NONE = new SimulationObserver() {};
 
-    /** Returns whether this observer wants log lines of this subsystem and level. */
+    /** Returns whether this observer wants log lines of this subsystem and level. The answer must never change. */
     default boolean isLogEnabled(LogSubsystem subsystem, Level level) {
         return false;
     }

@@ -22,10 +22,11 @@ final class NodeIds {
 
     /** Returns a copy in ascending order. */
     static int[] sorted(int[] ids) {
-        return Arrays.stream(ids)
-                .mapToObj(Integer::valueOf)
-                .sorted(Integer::compareUnsigned)
-                .mapToInt(Integer::intValue)
-                .toArray();
+        // Flipping the sign bit turns the unsigned order into the signed one.
+        int[] sorted = new int[ids.length];
+        Arrays.setAll(sorted, i -> ids[i] ^ Integer.MIN_VALUE);
+        Arrays.sort(sorted);
+        Arrays.setAll(sorted, i -> sorted[i] ^ Integer.MIN_VALUE);
+        return sorted;
     }
 }

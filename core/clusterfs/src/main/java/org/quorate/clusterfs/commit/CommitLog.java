@@ -103,6 +103,11 @@ public final class CommitLog {
         return lastTerm;
     }
 
+    /** Returns the term of {@link #state}, without copying the pending changes. */
+    public CommitLogState.Term term() {
+        return term;
+    }
+
     /** Returns the highest term number in which this node has agreed to take part. */
     public long promised() {
         return promised;

@@ -17,15 +17,11 @@ final class KnetFragmentReassembler {
 
     private static final int SEQ_MASK = 0xFFFF;
 
-    private final Buffer[] buffers = new Buffer[BUFFERS];
+    /** Grows on demand, because every packet walks it and few senders ever have more than one incomplete message. */
+    private Buffer[] buffers = {new Buffer()};
+
     private long clock;
     private byte[] message = new byte[0];
-
-    KnetFragmentReassembler() {
-        for (int i = 0; i < BUFFERS; i++) {
-            buffers[i] = new Buffer();
-        }
-    }
 
     /**
      * Discards incomplete messages that are too far behind the sender's newest sequence number.
@@ -89,6 +85,11 @@ final class KnetFragmentReassembler {
             return null;
         }
         window.markReassemblyBegun(data.seq());
+        if (oldest.seq != 0 && buffers.length < BUFFERS) {
+            oldest = new Buffer();
+            buffers = Arrays.copyOf(buffers, buffers.length + 1);
+            buffers[buffers.length - 1] = oldest;
+        }
         oldest.begin(data);
         return oldest;
     }

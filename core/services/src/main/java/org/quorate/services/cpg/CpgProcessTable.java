@@ -3,7 +3,6 @@ package org.quorate.services.cpg;
 import static org.quorate.base.BrokenInvariantException.require;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
 import org.quorate.base.wire.Endian;
@@ -109,7 +108,10 @@ final class CpgProcessTable {
                     CpgProcess.compare(processes.get(i - 1), processes.get(i)) <= 0,
                     "processes are in order",
                     processes);
+            // In a sorted list, the entries of one process are adjacent.
+            for (int j = i - 1; j >= 0 && CpgProcess.compare(processes.get(j), processes.get(i)) == 0; j--) {
+                require(!processes.get(j).equals(processes.get(i)), "no process is in a group twice", processes);
+            }
         }
-        require(new HashSet<>(processes).size() == processes.size(), "no process is in a group twice", processes);
     }
 }

@@ -18,12 +18,12 @@ final class BoundedWaits {
     /**
      * Returns the violation, or null if there is none.
      *
-     * @param caller a description of the request and its node
+     * @param caller the request
      * @param waitedNanos how long the caller has waited so far
      * @param isPaused whether the called process is paused; the caller then has to wait, as with any paused process
      */
     static @Nullable InvariantViolation violation(
-            String caller, long waitedNanos, ReplicationSettings settings, boolean isPaused) {
+            FileWorkloadClient.PendingChange caller, long waitedNanos, ReplicationSettings settings, boolean isPaused) {
         return isPaused || waitedNanos <= settings.answerWithin() * SECOND + TICKS
                 ? null
                 : new InvariantViolation(

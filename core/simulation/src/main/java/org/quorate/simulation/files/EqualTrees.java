@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.replication.SyncMode;
-import org.quorate.clusterfs.tree.TreeIndex;
 import org.quorate.simulation.InvariantViolation;
 
 /**
@@ -28,16 +27,21 @@ final class EqualTrees {
                     && process.isUpToDate()
                     && process.mode() == SyncMode.SYNCED
                     && process.isQuorate()
-                    && process.engineQuorum() != null) {
+                    && process.synchronizedRing() != null) {
                 comparable.add(process);
             }
         }
-        for (int i = 1; i < comparable.size(); i++) {
-            for (int j = 0; j < i; j++) {
-                InvariantViolation found = difference(all, comparable.get(j), comparable.get(i));
-                if (found != null) {
-                    return found;
-                }
+        // Equality is transitive, so it is enough to compare each tree with the first one that it must equal.
+        List<SimulatedPmxcfsProcess> references = new ArrayList<>();
+        for (SimulatedPmxcfsProcess process : comparable) {
+            SimulatedPmxcfsProcess reference = references.stream()
+                    .filter(each -> mustBeEqual(all, each, process))
+                    .findFirst()
+                    .orElse(null);
+            if (reference == null) {
+                references.add(process);
+            } else if (!reference.tree().index().equals(process.tree().index())) {
+                return unequal(reference, process);
             }
         }
         return null;
@@ -53,16 +57,10 @@ final class EqualTrees {
                 "node " + nodeId + " verified its tree and found that another node's tree differs: " + line);
     }
 
-    private static @Nullable InvariantViolation difference(
-            FileSystemSimulation all, SimulatedPmxcfsProcess a, SimulatedPmxcfsProcess b) {
-        if (a.tree().root().version() != b.tree().root().version()
-                || !a.members().equals(b.members())
-                || !all.areInOneRing(a, b)) {
-            return null;
-        }
-        TreeIndex ofA = a.tree().index();
-        TreeIndex ofB = b.tree().index();
-        return ofA.equals(ofB) ? null : unequal(a, b);
+    private static boolean mustBeEqual(FileSystemSimulation all, SimulatedPmxcfsProcess a, SimulatedPmxcfsProcess b) {
+        return a.tree().root().version() == b.tree().root().version()
+                && a.members().equals(b.members())
+                && all.areInOneRing(a, b);
     }
 
     private static InvariantViolation unequal(SimulatedPmxcfsProcess a, SimulatedPmxcfsProcess b) {

@@ -22,7 +22,6 @@ import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.replication.ReplicationSettings;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.NodeEvent;
-import org.quorate.engine.QuorumView;
 import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
@@ -71,6 +70,7 @@ public final class FileSystemSimulation implements SimulationObserver {
     private final Set<Set<Integer>> nodeLists = new HashSet<>();
     private boolean isWorking = true;
     private boolean outlivesEngines;
+    private boolean replicatesStatus;
     private long nextClient = SimulatedPmxcfsProcess.FIRST_CLIENT;
     private int checks;
     private int evictions;
@@ -113,6 +113,15 @@ public final class FileSystemSimulation implements SimulationObserver {
         return client >= SimulatedPmxcfsProcess.FIRST_CLIENT;
     }
 
+    /** Makes the processes that start from now on join the status group too. */
+    public void replicateStatus() {
+        replicatesStatus = true;
+    }
+
+    boolean replicatesStatus() {
+        return replicatesStatus;
+    }
+
     /** Starts the workers. */
     public void begin() {
         workers.forEach(worker -> worker.next(true));
@@ -130,12 +139,7 @@ public final class FileSystemSimulation implements SimulationObserver {
     }
 
     public SimulatedFileSystem machine(int nodeId) {
-        for (SimulatedFileSystem machine : machines) {
-            if (machine.node().nodeId() == nodeId) {
-                return machine;
-            }
-        }
-        throw new IllegalArgumentException("no node " + Integer.toUnsignedString(nodeId) + " in this cluster");
+        return machines.get(cluster.positionOf(nodeId));
     }
 
     public SimulatedCluster cluster() {
@@ -274,13 +278,11 @@ public final class FileSystemSimulation implements SimulationObserver {
      * regard all members of that ring as members.
      */
     public boolean areInOneRing(SimulatedPmxcfsProcess one, SimulatedPmxcfsProcess other) {
-        QuorumView ofOne = one.engineQuorum();
-        QuorumView ofOther = other.engineQuorum();
-        return ofOne != null
-                && ofOther != null
-                && ofOne.ringId().equals(ofOther.ringId())
-                && ofOne.ringId().equals(rings.get(one.nodeId()))
-                && ofOne.ringId().equals(rings.get(other.nodeId()));
+        RingId ring = one.synchronizedRing();
+        return ring != null
+                && ring.equals(other.synchronizedRing())
+                && ring.equals(rings.get(one.nodeId()))
+                && ring.equals(rings.get(other.nodeId()));
     }
 
     // ---- reports from the workers
@@ -298,10 +300,7 @@ public final class FileSystemSimulation implements SimulationObserver {
         waiting.remove(who);
         long waited = cluster.nowNanos() - who.sinceNanos();
         note(BoundedWaits.violation(
-                who.toString(),
-                waited,
-                ReplicationSettings.DEFAULT,
-                who.process().isPaused()));
+                who, waited, ReplicationSettings.DEFAULT, who.process().isPaused()));
     }
 
     /** Restarts the wait times of the callers of a resumed process, because the pause does not count. */
@@ -494,7 +493,7 @@ public final class FileSystemSimulation implements SimulationObserver {
      */
     public void check() {
         waiting.forEach(each -> note(BoundedWaits.violation(
-                each.toString(),
+                each,
                 cluster.nowNanos() - each.sinceNanos(),
                 ReplicationSettings.DEFAULT,
                 each.process().isPaused())));

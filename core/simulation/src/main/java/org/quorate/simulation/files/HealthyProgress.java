@@ -1,13 +1,15 @@
 package org.quorate.simulation.files;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.RingId;
 import org.quorate.clusterfs.replication.ReplicationSettings;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Result;
-import org.quorate.engine.QuorumView;
+import org.quorate.config.LinkParameters;
 import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.PathFaults;
 import org.quorate.simulation.SimulatedCluster;
@@ -91,18 +93,21 @@ final class HealthyProgress {
     }
 
     private boolean canWrite(SimulatedPmxcfsProcess process) {
-        QuorumView ring = process.engineQuorum();
-        return ring != null
-                && ring.quorate()
+        RingId ring = process.synchronizedRing();
+        if (ring == null) {
+            return false;
+        }
+        SimulatedNode node = all.cluster().node(process.nodeId());
+        int[] members = node.node().services().quorum().view();
+        return node.isQuorate()
                 && !process.hasLeftWithin(REJOIN_NANOS)
+                && Arrays.stream(members).allMatch(id -> isStable(all.cluster().node(id), ring, members))
                 && process.newerFilesOn().isEmpty()
                 && !all.history().isMixed(process)
-                && (!process.needsMajority() || all.isMajority(process.members()))
-                && ring.members().stream()
-                        .allMatch(voter -> isStable(all.cluster().node(voter.nodeId()), ring));
+                && (!process.needsMajority() || all.isMajority(process.members()));
     }
 
-    private boolean isStable(SimulatedNode node, QuorumView ring) {
+    private boolean isStable(SimulatedNode node, RingId ring, int[] members) {
         return node.isRunning()
                 && !node.isPaused()
                 && !node.isStopping()
@@ -110,14 +115,20 @@ final class HealthyProgress {
                 && node.isAddressed()
                 && !node.node().isFormingRing()
                 && !node.node().services().gate().isInSync()
-                && node.node().quorumStatus().ringId().equals(ring.ringId())
-                && ring.members().stream().allMatch(peer -> reaches(node, peer.nodeId()));
+                && node.node().services().quorum().viewRingId().equals(ring)
+                && reachesAll(node, members);
     }
 
-    private boolean reaches(SimulatedNode node, int peer) {
+    private boolean reachesAll(SimulatedNode node, int[] peers) {
         SimulatedCluster cluster = all.cluster();
-        return node.configuration().knet().links().stream()
-                .allMatch(link -> cluster.mtu(link.link()) >= ETHERNET_MTU
-                        && cluster.path(node.nodeId(), peer, link.link()).equals(PathFaults.NONE));
+        for (LinkParameters link : node.configuration().knet().links()) {
+            for (int peer : peers) {
+                if (cluster.mtu(link.link()) < ETHERNET_MTU
+                        || !cluster.path(node.nodeId(), peer, link.link()).equals(PathFaults.NONE)) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 }

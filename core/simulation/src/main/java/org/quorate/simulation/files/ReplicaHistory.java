@@ -74,7 +74,7 @@ final class ReplicaHistory {
     /** Records the last term of the commit log. */
     void noteTerm(CommitLog log) {
         LastTerm term = log.lastTerm();
-        if (term.number() == log.state().term().number() && !log.state().term().isOfMajority()) {
+        if (term.number() == log.term().number() && !log.term().isOfMajority()) {
             minorities.put(term.number(), term.members());
         }
         if (terms.put(term.number(), term.members()) == null) {

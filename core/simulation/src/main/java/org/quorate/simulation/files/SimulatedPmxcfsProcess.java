@@ -21,6 +21,7 @@ import org.quorate.base.StatusCode;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.DcdbExtensionMessage;
+import org.quorate.clusterfs.message.KvStoreUpdate;
 import org.quorate.clusterfs.message.PmxcfsGroup;
 import org.quorate.clusterfs.message.PmxcfsMessage;
 import org.quorate.clusterfs.node.ReplicatedTreeWriter;
@@ -76,6 +77,7 @@ public final class SimulatedPmxcfsProcess {
     private final RandomSource random;
     private final int pid;
     private final Tree tree;
+    private final NodeStatus status;
     private final @Nullable CommitLog commitLog;
     private final ReplicatedTreeWriter writing;
     private final Map<PmxcfsGroup, Membership> current = new EnumMap<>(PmxcfsGroup.class);
@@ -133,18 +135,22 @@ public final class SimulatedPmxcfsProcess {
         this.tree = tree;
         this.commitLog = commitLog;
         FileSystemSimulation all = machine.all();
+        this.status = new NodeStatus("node" + node.nodeId(), machine.wallClock(), pid, all.logOf(node.nodeId()));
         this.writing = new ReplicatedTreeWriter(
                 tree,
                 commitLog,
                 (_, _) -> machine.store().keepCopy(),
                 done -> machine.store().syncInBackground(isSynced -> later(0, () -> done.accept(isSynced))),
-                new NodeStatus("node" + node.nodeId(), machine.wallClock(), pid, all.logOf(node.nodeId())),
+                status,
                 "10.77.0." + node.nodeId(),
                 reload -> {},
                 ReplicationSettings.DEFAULT,
                 () -> new ClockReading(machine.wallClock(), machine.elapsedSeconds()),
                 all.logOf(node.nodeId()));
         writing.connectedBy(PmxcfsGroup.DCDB, new SimulatedGroupConnection(PmxcfsGroup.DCDB));
+        if (all.replicatesStatus()) {
+            writing.connectedBy(PmxcfsGroup.KVSTORE, new SimulatedGroupConnection(PmxcfsGroup.KVSTORE));
+        }
     }
 
     // ---- queries
@@ -155,6 +161,10 @@ public final class SimulatedPmxcfsProcess {
 
     CpgProcessId id() {
         return new CpgProcessId(node.nodeId(), pid);
+    }
+
+    public NodeStatus status() {
+        return status;
     }
 
     public Tree tree() {
@@ -210,7 +220,8 @@ public final class SimulatedPmxcfsProcess {
         return writing.progress().map(ReplicationProgress::reason).orElse("");
     }
 
-    Set<Integer> memberNodes() {
+    /** Returns the nodes of {@link #members}. */
+    public Set<Integer> memberNodes() {
         return members().stream().map(CpgProcessId::nodeId).collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -609,8 +620,8 @@ public final class SimulatedPmxcfsProcess {
         @Override
         public void join() {
             Membership membership = new Membership(group, machine.all().nextClient(), new ConnectionQueue());
-            isInterrupted = true;
-            if (commitLog != null) {
+            isInterrupted |= group == PmxcfsGroup.DCDB;
+            if (group == PmxcfsGroup.DCDB && commitLog != null) {
                 // This stands for the flag with which the real process agrees to evictions in its join.
                 membership.outgoing.add(DcdbExtensionMessage.alive(machine.wallClock()));
             }
@@ -732,7 +743,9 @@ public final class SimulatedPmxcfsProcess {
 
     private void forget(Membership membership) {
         if (current.remove(membership.group, membership)) {
-            leftNanos = machine.all().nowNanos();
+            if (membership.group == PmxcfsGroup.DCDB) {
+                leftNanos = machine.all().nowNanos();
+            }
             writing.connectionLost(membership.group);
         }
     }
@@ -753,7 +766,7 @@ public final class SimulatedPmxcfsProcess {
         Membership membership = clients.get(client);
         if (membership != null) {
             membership.eviction.delivered(message);
-            if (isEngineQuorate) {
+            if (isEngineQuorate && membership.group == PmxcfsGroup.DCDB) {
                 quorateDeliveryNanos = machine.all().nowNanos();
                 membership.view.wasQuorate = true;
             }
@@ -779,14 +792,16 @@ public final class SimulatedPmxcfsProcess {
         if (isEvicted) {
             machine.all().evicted(membership.eviction);
         }
-        if (!change.left().isEmpty()) {
+        if (!change.left().isEmpty() && membership.group == PmxcfsGroup.DCDB) {
             machine.all().memberLeft();
         }
         View view = new View(members);
         membership.view = view;
         membership.connectionQueue.addStalling(() -> {
             if (current.get(membership.group) == membership) {
-                views.addFirst(view);
+                if (membership.group == PmxcfsGroup.DCDB) {
+                    views.addFirst(view);
+                }
                 // Any number of views may arrive while the process waits for a quorum decision in an earlier one.
                 while (views.size() > KEPT_VIEWS && !views.getLast().members.equals(Set.copyOf(members()))) {
                     views.removeLast();
@@ -846,6 +861,15 @@ public final class SimulatedPmxcfsProcess {
         }
     }
 
+    /** Sets a key of this node's status and sends it to the status group, as pvestatd does. */
+    public void publish(String key, byte[] value) {
+        later(latency(), () -> {
+            if (status.setOwn(key, value, machine.elapsedSeconds())) {
+                writing.tellOthers(KvStoreUpdate.SUBTYPE, new KvStoreUpdate(key, value).encode());
+            }
+        });
+    }
+
     void append(TreePath path, byte[] data, Caller caller) {
         call(answer -> writing.append(path, data, answer), caller);
     }
@@ -868,8 +892,9 @@ public final class SimulatedPmxcfsProcess {
         });
     }
 
-    /** Returns the engine's current quorum status for outside observers, or null if there is no engine. */
-    public @Nullable QuorumView engineQuorum() {
-        return hasEngine() ? node.node().quorumStatus() : null;
+    /** Returns the ring in which the engine's services have last synchronized, or null if there is no engine. */
+    @Nullable
+    RingId synchronizedRing() {
+        return hasEngine() ? node.node().services().quorum().viewRingId() : null;
     }
 }

@@ -69,16 +69,20 @@ final class SingleHistory {
     void noteLog(SimulatedPmxcfsProcess process) {
         CommitLog log = process.commitLog();
         if (log != null) {
-            replica(process.nodeId()).noteTerm(log);
-            for (long hash : ReplicaHistory.pendingIn(log)) {
-                origins.computeIfAbsent(hash, _ -> originIn(process));
-                replica(process.nodeId()).logged(hash, all.nowNanos());
+            ReplicaHistory replica = replica(process.nodeId());
+            replica.noteTerm(log);
+            for (long position = log.applied() + 1; position <= log.end(); position++) {
+                long hash = log.hashAt(position);
+                if (!replica.hasLogged(hash)) {
+                    origins.computeIfAbsent(hash, _ -> originIn(process));
+                    replica.logged(hash, all.nowNanos());
+                }
             }
         }
     }
 
     boolean isMixed(SimulatedPmxcfsProcess process) {
-        return process.members().stream().anyMatch(withoutCommitLog::contains);
+        return !withoutCommitLog.isEmpty() && process.members().stream().anyMatch(withoutCommitLog::contains);
     }
 
     private ReplicaHistory replica(int nodeId) {

@@ -114,6 +114,21 @@ public final class TreeStateAncestry {
         return announced.get(SimulationFingerprint.of(bytes, 0, bytes.length));
     }
 
+    /** Covers the same fields as the entry's digest in the index, at a fraction of the cost of SHA-256. */
+    private static long fingerprint(Entry entry) {
+        byte[] name = entry.name().bytes();
+        byte[] data = entry.hasData() ? entry.content() : new byte[0];
+        return SimulationFingerprint.ofWords(
+                entry.version(),
+                entry.writer(),
+                entry.mtime(),
+                entry.size(),
+                entry.type().number(),
+                entry.parent(),
+                SimulationFingerprint.of(name, 0, name.length),
+                SimulationFingerprint.of(data, 0, data.length));
+    }
+
     private static long fingerprint(Change change) {
         Entry root = change.root();
         int words = change.deleted().size() + 2 * change.written().size() + 2;
@@ -125,7 +140,7 @@ public final class TreeStateAncestry {
         }
         for (Entry entry : change.written()) {
             Endian.LITTLE.putLong(bytes, at, entry.inode());
-            Endian.LITTLE.putLong(bytes, at + 8, entry.indexDigest().firstWord());
+            Endian.LITTLE.putLong(bytes, at + 8, fingerprint(entry));
             at += 16;
         }
         if (root != null) {

@@ -3,10 +3,11 @@ package org.quorate.simulation.ha;
 import static org.quorate.simulation.ha.HaSimulation.SECOND;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.quorate.clusterfs.replication.SyncMode;
-import org.quorate.engine.QuorumView;
 import org.quorate.ha.lease.Roster;
 import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.files.SimulatedPmxcfsProcess;
@@ -44,10 +45,15 @@ final class Contact {
         this.machine = machine;
     }
 
-    void sample() {
+    /**
+     * Records what the machine reaches now.
+     *
+     * @param soundRings the verdicts on rings at this instant, which the machines share because each needs a look at all pairs of members
+     */
+    void sample(Map<List<Integer>, Boolean> soundRings) {
         long now = all.nowNanos();
         List<HaMachine> before = writers;
-        writers = findWriters();
+        writers = findWriters(soundRings);
         hasSteadyWriters = sameWriters.sample(!writers.isEmpty() && writers.equals(before), now);
         boolean commits = writers.equals(before)
                 && machine.canWork()
@@ -67,7 +73,7 @@ final class Contact {
         isComplete = commits && writers.size() == size && (!machine.hasGuard() || grantors.size() == size);
     }
 
-    private List<HaMachine> findWriters() {
+    private List<HaMachine> findWriters(Map<List<Integer>, Boolean> soundRings) {
         SimulatedPmxcfsProcess process = machine.files().process();
         if (process == null
                 || !machine.hasQuorum()
@@ -79,20 +85,12 @@ final class Contact {
         }
         List<HaMachine> found = new ArrayList<>();
         process.members().forEach(member -> found.add(all.machine(member.nodeId())));
-        List<Integer> ring = machine.node().node().quorumStatus().members().stream()
-                .map(QuorumView.Voter::nodeId)
+        List<Integer> ring = Arrays.stream(
+                        machine.node().node().services().quorum().view())
+                .boxed()
                 .toList();
-        for (int id : ring) {
-            HaMachine other = all.machine(id);
-            SimulatedNode node = other.node();
-            if (!node.isRunning() || node.isPaused() || !node.isAddressed()) {
-                return List.of();
-            }
-            for (int peer : ring) {
-                if (peer != id && !WorkingGroup.isSound(all.cluster(), other, all.machine(peer))) {
-                    return List.of();
-                }
-            }
+        if (!soundRings.computeIfAbsent(ring, this::isSound)) {
+            return List.of();
         }
         boolean hasHangingMember = found.removeIf(each -> !each.replicates());
         // A majority commits without a member that hangs, but cannot synchronize without it.
@@ -101,6 +99,22 @@ final class Contact {
                         && 2L * WorkingGroup.votes(found)
                                 > all.configurations().newest().votes());
         return canCommit && process.mode() == SyncMode.SYNCED ? found : List.of();
+    }
+
+    private boolean isSound(List<Integer> ring) {
+        for (int id : ring) {
+            HaMachine other = all.machine(id);
+            SimulatedNode node = other.node();
+            if (!node.isRunning() || node.isPaused() || !node.isAddressed()) {
+                return false;
+            }
+            for (int peer : ring) {
+                if (peer != id && !WorkingGroup.isSound(all.cluster(), other, all.machine(peer))) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     private List<Integer> grantors() {

@@ -705,7 +705,7 @@ public final class HaMachine {
     }
 
     boolean isRingQuorate() {
-        return node.isRunning() && node.node().quorumStatus().quorate();
+        return node.isQuorate();
     }
 
     /** Returns whether the running cluster daemon grants quorum only to more than half of the configured votes. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -134,12 +135,7 @@ public final class HaSimulation {
      * @throws IllegalArgumentException if there is none
      */
     public HaMachine machine(int nodeId) {
-        for (HaMachine machine : machines) {
-            if (machine.nodeId() == nodeId) {
-                return machine;
-            }
-        }
-        throw new IllegalArgumentException("no node " + Integer.toUnsignedString(nodeId) + " in this cluster");
+        return machines.get(cluster.positionOf(nodeId));
     }
 
     HaMachine machine(String name) {
@@ -356,7 +352,8 @@ public final class HaSimulation {
         configurations.distribute();
         members = machines.stream().filter(HaMachine::isListed).toList();
         group = WorkingGroup.in(this);
-        contacts.values().forEach(Contact::sample);
+        Map<List<Integer>, Boolean> soundRings = new HashMap<>();
+        contacts.values().forEach(contact -> contact.sample(soundRings));
         times.sample();
         hazards.sample();
         harm.sample();

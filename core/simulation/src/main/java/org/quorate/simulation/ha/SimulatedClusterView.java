@@ -3,6 +3,7 @@ package org.quorate.simulation.ha;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.base.VoteTenure;
@@ -45,8 +46,9 @@ final class SimulatedClusterView implements ClusterView {
             throw new HaException("the cluster file system calls this node '" + machine.name() + "'");
         }
         SortedMap<String, Boolean> present = new TreeMap<>();
+        Set<Integer> online = process.memberNodes();
         for (Roster.Member each : all.configurations().localOf(machine).roster().members()) {
-            present.put(each.name(), process.members().stream().anyMatch(member -> member.nodeId() == each.id()));
+            present.put(each.name(), online.contains(each.id()));
         }
         members = present;
 

@@ -1,7 +1,9 @@
 package org.quorate.simulation.ha;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.quorate.simulation.PathFaults;
 import org.quorate.simulation.SimulatedCluster;
@@ -25,6 +27,7 @@ record WorkingGroup(List<HaMachine> members) {
         List<HaMachine> machines = all.members();
         SimulatedCluster cluster = all.cluster();
         List<HaMachine> healthy = machines.stream().filter(HaMachine::isHealthy).toList();
+        Set<List<HaMachine>> tried = new HashSet<>();
         for (HaMachine first : healthy) {
             List<HaMachine> members = new ArrayList<>();
             for (HaMachine other : healthy) {
@@ -32,7 +35,7 @@ record WorkingGroup(List<HaMachine> members) {
                     members.add(other);
                 }
             }
-            if (mayAct(members, all) && isClosed(members, all)) {
+            if (tried.add(members) && mayAct(members, all) && isClosed(members, all)) {
                 return new WorkingGroup(members);
             }
         }
@@ -66,9 +69,10 @@ record WorkingGroup(List<HaMachine> members) {
     private static boolean isClosed(List<HaMachine> members, HaSimulation all) {
         SimulatedCluster cluster = all.cluster();
         boolean hasLeases = !all.times().mayUseLocks();
-        for (HaMachine member : members) {
-            for (HaMachine other : all.members()) {
-                boolean isWrong = members.contains(other)
+        for (HaMachine other : all.members()) {
+            boolean isMember = members.contains(other);
+            for (HaMachine member : members) {
+                boolean isWrong = isMember
                         ? other != member && !isSound(cluster, member, other)
                         : !other.isSilent()
                                 && areLinked(cluster, member, other)

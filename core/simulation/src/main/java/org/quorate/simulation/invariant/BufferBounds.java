@@ -7,7 +7,7 @@ import org.quorate.totem.wire.OrfToken;
  * Checks that buffers are bounded (spec 20 §5.5, §2.3). No node has to keep more packets than the sort queue holds, a
  * token requests at most 30 retransmissions, and no packet is larger than the transport can carry.
  */
-final class BufferBounds extends Invariant {
+final class BufferBounds extends Invariant implements Invariant.OfTokens {
     /** The capacity of the sort queue in packets, from the last one released to the newest (spec 20 §5.5). */
     private static final int SORT_QUEUE = 16384;
 
@@ -22,7 +22,7 @@ final class BufferBounds extends Invariant {
     }
 
     @Override
-    void onTokenSent(NodeIncarnation process, RingId ring, OrfToken token, long fingerprint, int length) {
+    public void onTokenSent(NodeIncarnation process, RingId ring, OrfToken token, long fingerprint, int length) {
         int unacknowledged = token.seq - token.aru;
         // The first token of a ring has an aru that is one below its sequence (spec 20 §5.3).
         if (unacknowledged < 0 || unacknowledged > SORT_QUEUE) {

@@ -8,7 +8,7 @@ import org.quorate.totem.ConfigurationChange;
  * Checks causal delivery (EVS 5). A packet that a process sends after it has delivered or sent another one of the same
  * ring has a higher sequence number, so that no process delivers it first.
  */
-final class CausalOrder extends Invariant {
+final class CausalOrder extends Invariant implements Invariant.OfDeliveries {
     private final Map<NodeIncarnation, Integer> known = new HashMap<>();
     private final Map<NodeIncarnation, Integer> sent = new HashMap<>();
 
@@ -30,7 +30,7 @@ final class CausalOrder extends Invariant {
     }
 
     @Override
-    void onDelivered(NodeIncarnation process, ObservedPacket packet) {
+    public void onDelivered(NodeIncarnation process, ObservedPacket packet) {
         if (packet.ring().equals(process.ring())) {
             known.put(process, packet.seq());
         }

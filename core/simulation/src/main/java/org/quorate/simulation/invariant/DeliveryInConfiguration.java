@@ -7,9 +7,9 @@ import org.quorate.totem.ConfigurationChange;
  * was sent, or in the transitional one that follows it, and its originator was a member of that regular configuration.
  * A packet that is delivered in the transitional configuration comes from a member of that configuration.
  */
-final class DeliveryInConfiguration extends Invariant {
+final class DeliveryInConfiguration extends Invariant implements Invariant.OfDeliveries {
     @Override
-    void onDelivered(NodeIncarnation process, ObservedPacket packet) {
+    public void onDelivered(NodeIncarnation process, ObservedPacket packet) {
         ConfigurationChange regular = process.regular();
         if (regular == null || !regular.ringId().equals(packet.ring())) {
             violated(process + " delivers " + packet + " while it is in ring " + process.ring());

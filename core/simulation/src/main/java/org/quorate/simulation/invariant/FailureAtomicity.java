@@ -9,7 +9,7 @@ import org.quorate.totem.ConfigurationChange;
  * Checks failure atomicity (EVS 4). Processes that move together from one regular configuration to the next deliver the
  * same packets in between, both before and after the transitional configuration.
  */
-final class FailureAtomicity extends Invariant {
+final class FailureAtomicity extends Invariant implements Invariant.OfDeliveries {
     private record RingTransition(RingId from, RingId to) {}
 
     private record Delivered(long regularFingerprint, int regular, long allFingerprint, int all) {}
@@ -22,7 +22,7 @@ final class FailureAtomicity extends Invariant {
     private static final Delivered NOTHING = new Delivered(0, 0, 0, 0);
 
     @Override
-    void onDelivered(NodeIncarnation process, ObservedPacket packet) {
+    public void onDelivered(NodeIncarnation process, ObservedPacket packet) {
         Delivered before = current.getOrDefault(process, NOTHING);
         long all = (before.allFingerprint ^ packet.fingerprint()) * 0x9E3779B97F4A7C15L + packet.seq();
         int count = before.all + 1;

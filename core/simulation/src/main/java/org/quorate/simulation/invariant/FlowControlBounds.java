@@ -18,7 +18,7 @@ import org.quorate.totem.wire.OrfToken;
  * {@code fast_recovery}, a visit may send {@code window_growth} times as many packets but no more bytes, and it may
  * send some of them after the token.
  */
-final class FlowControlBounds extends Invariant {
+final class FlowControlBounds extends Invariant implements Invariant.OfTokens {
     private static final class Visit {
         private int lastToken = -1;
         private RingId ring = RingId.NONE;
@@ -87,7 +87,7 @@ final class FlowControlBounds extends Invariant {
     }
 
     @Override
-    void onTokenSent(NodeIncarnation process, RingId ring, OrfToken token, long fingerprint, int length) {
+    public void onTokenSent(NodeIncarnation process, RingId ring, OrfToken token, long fingerprint, int length) {
         Visit visit = visits.computeIfAbsent(process, key -> new Visit());
         if (visit.lastToken == token.tokenSeq && visit.ring.equals(ring)) {
             return;

@@ -16,6 +16,21 @@ import org.quorate.totem.wire.OrfToken;
  * directory was lost.
  */
 abstract class Invariant {
+    /** An invariant that concerns tokens. Tokens and deliveries are most of a run's events, so only those that need them get them. */
+    interface OfTokens {
+        /**
+         * Called when a token is sent or retransmitted.
+         *
+         * @param fingerprint the hash of all its bytes
+         */
+        void onTokenSent(NodeIncarnation process, RingId ring, OrfToken token, long fingerprint, int length);
+    }
+
+    /** An invariant that concerns the delivery of ordered packets. */
+    interface OfDeliveries {
+        void onDelivered(NodeIncarnation process, ObservedPacket packet);
+    }
+
     private ViolationRecorder violations = new ViolationRecorder();
 
     final void reportTo(ViolationRecorder target) {
@@ -52,15 +67,6 @@ abstract class Invariant {
 
     /** Called when a commit token is sent or retransmitted. */
     void onCommitTokenSent(NodeIncarnation process, CommitToken token) {}
-
-    /**
-     * Called when a token is sent or retransmitted.
-     *
-     * @param fingerprint the hash of all its bytes
-     */
-    void onTokenSent(NodeIncarnation process, RingId ring, OrfToken token, long fingerprint, int length) {}
-
-    void onDelivered(NodeIncarnation process, ObservedPacket packet) {}
 
     void onConfiguration(NodeIncarnation process, ConfigurationChange change) {}
 

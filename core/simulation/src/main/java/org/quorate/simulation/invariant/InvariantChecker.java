@@ -56,6 +56,8 @@ public final class InvariantChecker implements SimulationObserver {
             new SynchronizedRing(),
             new CpgAgreement(),
             new NoUnexpectedExit());
+    private final List<Invariant.OfTokens> ofTokens = select(Invariant.OfTokens.class);
+    private final List<Invariant.OfDeliveries> ofDeliveries = select(Invariant.OfDeliveries.class);
     private final Map<Integer, NodeIncarnation> processes = new HashMap<>();
     private final Map<Integer, Long> highestRing = new HashMap<>();
     private final Map<Integer, Long> reusable = new HashMap<>();
@@ -65,6 +67,10 @@ public final class InvariantChecker implements SimulationObserver {
 
     public InvariantChecker() {
         all.forEach(invariant -> invariant.reportTo(violations));
+    }
+
+    private <T> List<T> select(Class<T> kind) {
+        return all.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
     /**
@@ -209,7 +215,7 @@ public final class InvariantChecker implements SimulationObserver {
         }
         if (!isReusable(lastTokenRing)) {
             long fingerprint = SimulationFingerprint.of(bytes, offset, length);
-            for (Invariant invariant : all) {
+            for (Invariant.OfTokens invariant : ofTokens) {
                 invariant.onTokenSent(process, lastTokenRing, token, fingerprint, length);
             }
         }
@@ -248,7 +254,7 @@ public final class InvariantChecker implements SimulationObserver {
         }
         ObservedPacket delivered = packets.decode(packet, offset, length);
         if (!isReusable(delivered.ring())) {
-            for (Invariant invariant : all) {
+            for (Invariant.OfDeliveries invariant : ofDeliveries) {
                 invariant.onDelivered(process, delivered);
             }
         }

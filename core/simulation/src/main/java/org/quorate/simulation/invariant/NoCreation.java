@@ -8,7 +8,7 @@ import org.quorate.base.RingId;
  * Checks basic delivery, first part (EVS 1.3). Every packet that a process delivers was sent by the process that it
  * names, and has not changed in transit. A recovered packet is identical to the one that was sent in the old ring.
  */
-final class NoCreation extends Invariant {
+final class NoCreation extends Invariant implements Invariant.OfDeliveries {
     private final Map<RingId, SentPacketLog> sent = new HashMap<>();
 
     @Override
@@ -27,7 +27,7 @@ final class NoCreation extends Invariant {
     }
 
     @Override
-    void onDelivered(NodeIncarnation process, ObservedPacket packet) {
+    public void onDelivered(NodeIncarnation process, ObservedPacket packet) {
         requireSent(process, packet, "delivers");
     }
 

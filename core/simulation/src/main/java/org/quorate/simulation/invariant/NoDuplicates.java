@@ -10,7 +10,7 @@ import org.quorate.totem.ConfigurationChange;
 /**
  * Checks basic delivery, second part (EVS 1.4). No process delivers a packet twice, not even in another configuration.
  */
-final class NoDuplicates extends Invariant {
+final class NoDuplicates extends Invariant implements Invariant.OfDeliveries {
     /**
      * The rings that each process has left. They need no sequence numbers, because none of their packets may be
      * delivered any more.
@@ -20,7 +20,7 @@ final class NoDuplicates extends Invariant {
     private final Map<NodeIncarnation, Integer> highest = new HashMap<>();
 
     @Override
-    void onDelivered(NodeIncarnation process, ObservedPacket packet) {
+    public void onDelivered(NodeIncarnation process, ObservedPacket packet) {
         if (left.getOrDefault(process, Set.of()).contains(packet.ring())) {
             violated(process + " delivers " + packet + " after it left that ring");
         }

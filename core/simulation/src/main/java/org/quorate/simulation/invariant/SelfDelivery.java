@@ -9,7 +9,7 @@ import org.quorate.totem.ConfigurationChange;
  * Checks self delivery (EVS 3). Unless it fails, a process delivers every packet that it has sent before it enters
  * another regular configuration.
  */
-final class SelfDelivery extends Invariant {
+final class SelfDelivery extends Invariant implements Invariant.OfDeliveries {
     private final Map<NodeIncarnation, ArrayDeque<ObservedPacket>> owed = new HashMap<>();
     private final Map<NodeIncarnation, Integer> newest = new HashMap<>();
 
@@ -25,7 +25,7 @@ final class SelfDelivery extends Invariant {
     }
 
     @Override
-    void onDelivered(NodeIncarnation process, ObservedPacket packet) {
+    public void onDelivered(NodeIncarnation process, ObservedPacket packet) {
         ArrayDeque<ObservedPacket> mine = owed.get(process);
         if (mine != null && packet.originator() == process.nodeId() && !mine.isEmpty()) {
             if (mine.getFirst().seq() == packet.seq()) {

@@ -1,7 +1,6 @@
 package org.quorate.simulation.invariant;
 
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.quorate.base.RingId;
 import org.quorate.totem.wire.OrfToken;
@@ -10,22 +9,25 @@ import org.quorate.totem.wire.OrfToken;
  * Checks that each ring has only one token (Totem, section 4; spec 20 §5.1). Each token sequence number is sent by one
  * process, always with the same content, so at most one process can number messages at a time.
  */
-final class TokenUniqueness extends Invariant {
+final class TokenUniqueness extends Invariant implements Invariant.OfTokens {
     /**
      * How many tokens are remembered. A token is retransmitted only until its successor is seen, so only recent ones
      * can recur.
      */
     private static final int REMEMBERED = 1024;
 
-    private record Sent(NodeIncarnation process, long fingerprint) {}
+    private record Sent(int tokenSeq, NodeIncarnation process, long fingerprint) {}
 
-    private final Map<RingId, Map<Integer, Sent>> rings = new HashMap<>();
+    /** The recent tokens of each ring, indexed by their sequence number modulo {@link #REMEMBERED}. */
+    private final Map<RingId, Sent[]> rings = new HashMap<>();
 
     @Override
-    void onTokenSent(NodeIncarnation process, RingId ring, OrfToken token, long fingerprint, int length) {
-        Map<Integer, Sent> tokens = rings.computeIfAbsent(ring, key -> new RecentTokens());
-        Sent other = tokens.putIfAbsent(token.tokenSeq, new Sent(process, fingerprint));
-        if (other == null) {
+    public void onTokenSent(NodeIncarnation process, RingId ring, OrfToken token, long fingerprint, int length) {
+        Sent[] tokens = rings.computeIfAbsent(ring, key -> new Sent[REMEMBERED]);
+        int slot = Math.floorMod(token.tokenSeq, REMEMBERED);
+        Sent other = tokens[slot];
+        if (other == null || other.tokenSeq != token.tokenSeq) {
+            tokens[slot] = new Sent(token.tokenSeq, process, fingerprint);
             return;
         }
         if (!other.process.equals(process)) {
@@ -34,15 +36,6 @@ final class TokenUniqueness extends Invariant {
         } else if (other.fingerprint != fingerprint) {
             violated(process + " sends token " + Integer.toUnsignedString(token.tokenSeq) + " of ring " + ring
                     + " a second time with other content");
-        }
-    }
-
-    private static final class RecentTokens extends LinkedHashMap<Integer, Sent> {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Integer, Sent> eldest) {
-            return size() > REMEMBERED;
         }
     }
 }

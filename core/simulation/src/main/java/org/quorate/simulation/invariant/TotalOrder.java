@@ -9,11 +9,11 @@ import org.quorate.totem.ConfigurationChange;
  * sequence numbers, which all processes share. There are no gaps in the regular configuration. In the transitional one,
  * members that have left may leave gaps.
  */
-final class TotalOrder extends Invariant {
+final class TotalOrder extends Invariant implements Invariant.OfDeliveries {
     private final Map<NodeIncarnation, Integer> last = new HashMap<>();
 
     @Override
-    void onDelivered(NodeIncarnation process, ObservedPacket packet) {
+    public void onDelivered(NodeIncarnation process, ObservedPacket packet) {
         if (!packet.ring().equals(process.ring())) {
             return;
         }
