@@ -174,6 +174,9 @@ public final class Node {
         if (!surroundings.behavior().evictsPmxcfs()) {
             services.cpg().neverEvictAsInLayout9();
         }
+        if (surroundings.behavior().carriesAcks()) {
+            services.cpg().carryAcksOnToken();
+        }
         if (leases != null) {
             leases.connect(services.votequorum().lease());
         }

@@ -32,6 +32,8 @@ public enum ReplayCompatibility {
     LAYOUT_8,
     /** The behavior for recordings of layout 9: an unresponsive pmxcfs is not evicted from its groups. */
     LAYOUT_9,
+    /** The behavior for recordings of layout A: each acknowledgement of pmxcfs is multicast. */
+    LAYOUT_A,
     /** The behavior of every node that is not replaying an older recording. */
     CURRENT;
 
@@ -67,6 +69,11 @@ public enum ReplayCompatibility {
         return compareTo(LAYOUT_9) > 0;
     }
 
+    /** Returns whether this release's token carries the acknowledgements of pmxcfs. */
+    boolean carriesAcks() {
+        return compareTo(LAYOUT_A) > 0;
+    }
+
     /** Returns the configured parameters with this release's defaults. {@code cmap} shows which keys are set. */
     TotemParameters totem(TotemParameters configured, Cmap cmap) {
         return this == LAYOUT_3 && cmap.get(TOKEN_LINGER_MS.path()) == null
@@ -82,7 +89,7 @@ public enum ReplayCompatibility {
             case LAYOUT_4 -> configured.ofLayout(4);
             case LAYOUT_5 -> configured.ofLayout(5);
             case LAYOUT_6 -> configured.ofLayout(6);
-            case LAYOUT_7, LAYOUT_8, LAYOUT_9, CURRENT -> configured;
+            case LAYOUT_7, LAYOUT_8, LAYOUT_9, LAYOUT_A, CURRENT -> configured;
         };
     }
 }

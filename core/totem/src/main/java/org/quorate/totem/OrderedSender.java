@@ -28,6 +28,19 @@ public interface OrderedSender {
      */
     default void onCommitStep(PmxcfsCommitStep step) {}
 
+    /** Lets the token carry the acknowledgements of pmxcfs, and names who takes them off. */
+    default void carryAcksFor(AckCollector collector) {}
+
+    /**
+     * Puts an acknowledgement of pmxcfs on the next token.
+     *
+     * @param ack has {@link org.quorate.totem.wire.AckBundle#ACK_BYTES} bytes at the offset, which are copied
+     * @return false if it must be sent as an ordinary message
+     */
+    default boolean carryAck(int pid, byte[] ack, int offset) {
+        return false;
+    }
+
     /**
      * Returns whether a message of this many bytes would be accepted now. Client requests are admitted by this test
      * (spec 30 §1.8).

@@ -43,6 +43,7 @@ final class OrfTokenHandler {
     private final FlowControlWindowScaler growth;
     private final TokenLinger tokenLinger;
     private final PmxcfsTokenDelay delay;
+    private final TokenAckCarrier ackCarrier;
 
     /**
      * A copy of the token for use while this member lingers. Duplicates that arrive in the meantime overwrite the
@@ -83,9 +84,11 @@ final class OrfTokenHandler {
             FastTokenRetransmitter watch,
             PacketLossEstimator losses,
             PeerCapabilities peerCapabilities,
+            TokenAckCarrier ackCarrier,
             Timers clock,
             RetransmitListLogger logger) {
         this.peerCapabilities = peerCapabilities;
+        this.ackCarrier = ackCarrier;
         this.growth = new FlowControlWindowScaler(ring);
         this.tokenLinger = new TokenLinger(ring, clock, this::goOn);
         this.delay = new PmxcfsTokenDelay(clock, token -> {
@@ -114,15 +117,22 @@ final class OrfTokenHandler {
 
     /** Handles a decoded token, which is modified and stored. */
     void onToken(OrfToken token, long nowNanos) {
-        if (!delay.delays(token, mayDelay())) {
+        ackCarrier.onArrival(token);
+        if (!delay.delays(token, longestDelayNanos(token))) {
             visit(token, nowNanos);
+        } else if (delay.awaitsChange()
+                && token.isOf(ring.ringId)
+                && SequenceNumbers.lt(ring.lastTokenSeq, token.tokenSeq)) {
+            ackCarrier.preview(token);
         }
     }
 
-    private boolean mayDelay() {
-        return ring.state == TotemState.OPERATIONAL
-                && isQuiet()
-                && PmxcfsTokenDelay.fits(ring.members.size(), ring.parameters.get(TOKEN_MS));
+    private long longestDelayNanos(OrfToken token) {
+        // The file system sends no acknowledgement while its last one is still on the token.
+        if (ring.state != TotemState.OPERATIONAL || !isQuiet() || ackCarrier.haveReturned(token)) {
+            return 0;
+        }
+        return PmxcfsTokenDelay.limitNanos(ring.members.size(), ring.parameters.get(TOKEN_MS), ackCarrier.isActive());
     }
 
     private void visit(OrfToken token, long nowNanos) {
@@ -141,6 +151,7 @@ final class OrfTokenHandler {
         boolean isOnlySender = tokenLinger.isOnlySender(token);
         ring.isInstalledByAll = ring.state == TotemState.OPERATIONAL;
         releaseWhatAllHave(token);
+        ackCarrier.onVisit(token);
         safeDeliveryQueue.onVisit();
         messagePacker.flush();
         aruBefore = ring.lastAru;
@@ -178,6 +189,7 @@ final class OrfTokenHandler {
 
     void onCommitStep(PmxcfsCommitStep step) {
         delay.onStep(step);
+        ackCarrier.onStep(step);
     }
 
     void excludeFromLinger() {
@@ -258,7 +270,7 @@ final class OrfTokenHandler {
      * §10.8 trap 3).
      */
     private void noteIdleness(OrfToken token) {
-        if (token.seq == ring.lastSeq) {
+        if (token.seq == ring.lastSeq && !ackCarrier.isBusy(token)) {
             timers.startMergeIfIdle();
             ring.seqUnchanged++;
         } else {

@@ -15,8 +15,11 @@ import org.quorate.totem.wire.OrfToken;
  * network, and all guarantees still hold.
  */
 final class PmxcfsTokenDelay {
-    /** A token waits at most this long. */
+    /** A token waits at most this long for a change, or for an acknowledgement that is multicast. */
     private static final long LIMIT_NANOS = 1_000_000;
+
+    /** An acknowledgement that misses its bundle costs a rotation and a second bundle for all, so it is worth a longer wait. */
+    private static final long CARRIED_ACK_LIMIT_NANOS = 4_000_000;
 
     /** The delays at all members together may take this many ns per ms of the token timeout, that is, a tenth of it. */
     private static final long NANOS_PER_TIMEOUT_MS = 100_000;
@@ -34,6 +37,7 @@ final class PmxcfsTokenDelay {
     private final byte[] tokenBytes = new byte[OrfToken.MAX_BYTES];
     private boolean isWaiting;
     private long arrivalNanos;
+    private long ackLimitNanos;
 
     /** Whether a change was delivered that the file system has not acknowledged. */
     private boolean isAckDue;
@@ -78,9 +82,13 @@ final class PmxcfsTokenDelay {
         this.timer = timers.create("token waits for the file system", this::visitOrWait);
     }
 
-    /** Returns whether a ring's token timeout leaves room for a wait at every member. */
-    static boolean fits(int members, long tokenMs) {
-        return members * LIMIT_NANOS <= tokenMs * NANOS_PER_TIMEOUT_MS;
+    /** Returns how long a token may wait for an acknowledgement; 0 if the token timeout leaves no room for a wait at every member. */
+    static long limitNanos(int members, long tokenMs, boolean areAcksCarried) {
+        long share = tokenMs * NANOS_PER_TIMEOUT_MS / members;
+        if (share < LIMIT_NANOS) {
+            return 0;
+        }
+        return areAcksCarried ? Math.min(share, CARRIED_ACK_LIMIT_NANOS) : LIMIT_NANOS;
     }
 
     void waitAsInLayout8() {
@@ -108,6 +116,7 @@ final class PmxcfsTokenDelay {
                 isAcknowledging = true;
                 isAckQueued = !waitsInVain;
             }
+            case BUNDLE_QUEUED -> queuedOthers--;
             case OWN_CHANGE_DELIVERED -> {
                 isAckDue = true;
                 ownDelivered++;
@@ -123,16 +132,17 @@ final class PmxcfsTokenDelay {
      * Handles an arriving token, and returns whether a copy of it is being delayed. If not, the caller begins the
      * visit. A token that arrives while another is delayed overtakes it, as it could in the network.
      *
-     * @param mayWait whether the state of the ring allows a delay
+     * @param limitNanos the result of {@link #limitNanos}, or 0 if the state of the ring allows no delay
      */
-    boolean delays(OrfToken arrived, boolean mayWait) {
+    boolean delays(OrfToken arrived, long limitNanos) {
         if (isWaiting) {
             return false;
         }
         arrivalNanos = timers.nowNanos();
         writersBefore = writers;
         writers = ownDelivered + queuedChanges;
-        long left = mayWait ? leftNanos() : 0;
+        ackLimitNanos = limitNanos;
+        long left = limitNanos > 0 ? leftNanos() : 0;
         if (left <= 0) {
             resetCounts();
             return false;
@@ -147,9 +157,17 @@ final class PmxcfsTokenDelay {
         if (queuedOthers > 0 || !isAcknowledging) {
             return 0;
         }
+        long waited = timers.nowNanos() - arrivalNanos;
+        if (isAckDue && !isAckQueued) {
+            return ackLimitNanos - waited;
+        }
+        return awaitsChange() ? LIMIT_NANOS - waited : 0;
+    }
+
+    /** Returns whether this node is the only writer, and one of its callers has not sent its next change yet. */
+    boolean awaitsChange() {
         boolean isOnlyWriter = ownDelivered > 0 && othersDelivered == 0 && sharedVisits == 0;
-        boolean isChangeDue = isOnlyWriter && queuedChanges < Math.max(writers, writersBefore);
-        return (isAckDue && !isAckQueued) || isChangeDue ? arrivalNanos + LIMIT_NANOS - timers.nowNanos() : 0;
+        return isOnlyWriter && queuedChanges < Math.max(writers, writersBefore);
     }
 
     private void visitOrWait() {

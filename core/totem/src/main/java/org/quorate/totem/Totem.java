@@ -62,6 +62,7 @@ public final class Totem implements OrderedSender {
     private final SendQueues queues;
     private final MessagePacker messagePacker;
     private final RingRecovery recovery;
+    private final TokenAckCarrier ackCarrier;
     private final OrfTokenHandler visit;
     private final ConfigurationChangeNotifier configurations;
     private final SafeDeliveryQueue safeDeliveryQueue;
@@ -153,6 +154,7 @@ public final class Totem implements OrderedSender {
                 stats,
                 this.log);
         safeDeliveryQueue = new SafeDeliveryQueue(ring);
+        ackCarrier = new TokenAckCarrier(ring, peerCapabilities, queues, messagePacker);
         visit = new OrfTokenHandler(
                 ring,
                 ringTimers,
@@ -169,6 +171,7 @@ public final class Totem implements OrderedSender {
                 watch,
                 losses,
                 peerCapabilities,
+                ackCarrier,
                 timers,
                 new RetransmitListLogger(timers, below, this.log));
         this.log.debug("waiting_trans_ack changed to %d", 1);
@@ -356,6 +359,21 @@ public final class Totem implements OrderedSender {
     @Override
     public void onCommitStep(PmxcfsCommitStep step) {
         visit.onCommitStep(step);
+    }
+
+    @Override
+    public void carryAcksFor(AckCollector collector) {
+        ackCarrier.setCollector(collector);
+    }
+
+    @Override
+    public boolean carryAck(int pid, byte[] ack, int offset) {
+        if (ring.left || !ackCarrier.offer(pid, ack, offset)) {
+            return false;
+        }
+        requestToken();
+        visit.onMessage();
+        return true;
     }
 
     /**

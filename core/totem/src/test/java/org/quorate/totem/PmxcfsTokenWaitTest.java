@@ -26,7 +26,7 @@ class PmxcfsTokenWaitTest {
             }
             delay.onStep(step);
         }
-        return delay.delays(new OrfToken(), true);
+        return delay.delays(new OrfToken(), PmxcfsTokenDelay.limitNanos(3, 3000, false));
     }
 
     @Test

@@ -154,7 +154,7 @@ final class RecordAndReplayCommandTest {
         List<Path> before = inStateDirectory(daemon);
         assertThat(Main.execute("record", "--without-payloads", "--socket", socket(), file("b.rec")))
                 .isEqualTo(ExitCode.OK);
-        assertThat(plain(Path.of(file("b.rec")))).doesNotContain(SAID).contains("group", "quorate recording A");
+        assertThat(plain(Path.of(file("b.rec")))).doesNotContain(SAID).contains("group", "quorate recording B");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(Path.of(file("b.rec")))))
                 .isEqualTo("rw-------");
         assertThat(inStateDirectory(daemon)).as("nothing with payloads stays").isEqualTo(before);
@@ -344,11 +344,11 @@ final class RecordAndReplayCommandTest {
         assertRefusedFile(bad, "the recording is damaged between bytes ");
 
         byte[] later = whole.clone();
-        later[18] = 'B';
+        later[18] = 'C';
         Files.write(bad, later);
         assertRefusedFile(
                 bad,
-                "this is a recording of layout B, and this program reads layouts 1 to 9 and A: use the program that wrote it");
+                "this is a recording of layout C, and this program reads layouts 1 to 9, A and B: use the program that wrote it");
 
         Files.writeString(bad, "totem {\n  version: 2\n}\n");
         assertRefusedFile(bad, "this is not a Quorate recording");

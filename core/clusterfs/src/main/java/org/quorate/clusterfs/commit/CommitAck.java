@@ -1,5 +1,6 @@
 package org.quorate.clusterfs.commit;
 
+import java.nio.ByteBuffer;
 import org.quorate.clusterfs.message.Decoded;
 
 /**
@@ -22,12 +23,19 @@ public record CommitAck(long received, long hash, long confirmed) {
     }
 
     public static Decoded<CommitAck> decode(byte[] bytes) {
-        return CommitLogCodec.decode("an acknowledgement", bytes, in -> {
-            CommitAck ack = new CommitAck(in.getLong(), in.getLong(), in.getLong());
-            if (ack.confirmed < 0 || ack.confirmed > ack.received) {
-                throw new IllegalArgumentException("it confirms more than it has received");
-            }
-            return ack;
-        });
+        return CommitLogCodec.decode("an acknowledgement", bytes, CommitAck::read);
+    }
+
+    static CommitAck read(ByteBuffer in) {
+        CommitAck ack = new CommitAck(in.getLong(), in.getLong(), in.getLong());
+        if (ack.confirmed < 0 || ack.confirmed > ack.received) {
+            throw new IllegalArgumentException("it confirms more than it has received");
+        }
+        return ack;
+    }
+
+    /** Returns whether a member sent this acknowledgement before another one of the same term. */
+    boolean precedes(CommitAck other) {
+        return received < other.received || confirmed < other.confirmed;
     }
 }

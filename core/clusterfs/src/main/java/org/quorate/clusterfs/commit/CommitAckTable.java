@@ -1,12 +1,10 @@
 package org.quorate.clusterfs.commit;
 
-import java.util.Collection;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.quorate.clusterfs.message.CpgProcessId;
@@ -15,35 +13,47 @@ import org.quorate.clusterfs.message.CpgProcessId;
 public final class CommitAckTable {
     private static final CommitAck NOTHING = new CommitAck(0, 0, 0);
 
-    private final Map<CpgProcessId, CommitAck> acks = new TreeMap<>();
-    private final Set<CpgProcessId> heard = new HashSet<>();
+    private final List<CpgProcessId> members;
+    private final CommitAck[] acks;
+    private final BitSet heard = new BitSet();
     private final Predicate<List<CpgProcessId>> isInEveryQuorum;
 
     /**
      * Creates a table in which no member has acknowledged anything.
      *
+     * @param members in ascending order
      * @param isInEveryQuorum tests whether every possible quorum includes the node of at least one of the given members
      */
-    public CommitAckTable(Collection<CpgProcessId> members, Predicate<List<CpgProcessId>> isInEveryQuorum) {
-        members.forEach(member -> acks.put(member, NOTHING));
+    public CommitAckTable(List<CpgProcessId> members, Predicate<List<CpgProcessId>> isInEveryQuorum) {
+        this.members = List.copyOf(members);
+        this.acks = new CommitAck[members.size()];
         this.isInEveryQuorum = isInEveryQuorum;
+        Arrays.fill(acks, NOTHING);
     }
 
-    /** Records an acknowledgement. An acknowledgement from a process that is not a member is ignored. */
-    public void put(CpgProcessId member, CommitAck ack) {
-        acks.replace(member, ack);
-        heard.add(member);
+    /**
+     * Records an acknowledgement for those of its senders that are members. It does not replace a later one, which may have overtaken
+     * the bundle with this one.
+     */
+    public void put(SharedAck shared) {
+        for (CpgProcessId sender : shared.senders()) {
+            int index = Collections.binarySearch(members, sender);
+            if (index >= 0 && !shared.ack().precedes(acks[index])) {
+                acks[index] = shared.ack();
+                heard.set(index);
+            }
+        }
     }
 
     /** Returns whether every member has sent an acknowledgement, and so has adopted the term. */
     public boolean hasHeardFromAll() {
-        return heard.containsAll(acks.keySet());
+        return heard.cardinality() == acks.length;
     }
 
     /** Returns the position up to which every member has the log. */
     public long receivedByAll() {
         long least = Long.MAX_VALUE;
-        for (CommitAck ack : acks.values()) {
+        for (CommitAck ack : acks) {
             least = Math.min(least, ack.received());
         }
         return least;
@@ -64,23 +74,26 @@ public final class CommitAckTable {
         return ofMajority(CommitAck::confirmed, Math.max(known, receivedByAll()));
     }
 
-    /**
-     * Returns what {@link #committed} would return after recording a member's acknowledgement. The table is left
-     * unchanged.
-     */
-    public long committedWith(CpgProcessId member, CommitAck ack, long known) {
-        CommitAck noted = acks.replace(member, ack);
-        long position = committed(known);
-        acks.replace(member, Objects.requireNonNullElse(noted, NOTHING));
-        return position;
+    /** Returns what {@link #committed} would return after recording more acknowledgements. The table is left unchanged. */
+    public long committedWith(List<SharedAck> more, long known) {
+        CommitAckTable copy = new CommitAckTable(members, isInEveryQuorum);
+        System.arraycopy(acks, 0, copy.acks, 0, acks.length);
+        more.forEach(copy::put);
+        return copy.committed(known);
     }
 
     private long ofMajority(ToLongFunction<CommitAck> position, long atLeast) {
         long best = atLeast;
-        for (CommitAck candidate : acks.values()) {
+        long tooHigh = Long.MAX_VALUE;
+        for (CommitAck candidate : acks) {
             long at = position.applyAsLong(candidate);
-            if (at > best && isInEveryQuorum.test(members(ack -> position.applyAsLong(ack) >= at))) {
+            if (at <= best || at >= tooHigh) {
+                continue;
+            }
+            if (isInEveryQuorum.test(members(ack -> position.applyAsLong(ack) >= at))) {
                 best = at;
+            } else {
+                tooHigh = at;
             }
         }
         return best;
@@ -92,9 +105,12 @@ public final class CommitAckTable {
     }
 
     private List<CpgProcessId> members(Predicate<CommitAck> condition) {
-        return acks.entrySet().stream()
-                .filter(entry -> condition.test(entry.getValue()))
-                .map(Map.Entry::getKey)
-                .toList();
+        List<CpgProcessId> found = new ArrayList<>();
+        for (int i = 0; i < acks.length; i++) {
+            if (condition.test(acks[i])) {
+                found.add(members.get(i));
+            }
+        }
+        return found;
     }
 }

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
+import org.quorate.base.wire.Endian;
 
 /**
  * A message in the DCDB group that only Quorate understands (spec 60 §4.9). It is sent as a state message with an epoch
@@ -21,6 +22,11 @@ public record DcdbExtensionMessage(int type, SyncEpoch epoch, byte[] body) {
     public static final int FSYNC_DONE = 0x5106;
     public static final int GOODBYE = 0x5107;
     public static final int RING_STORED = 0x5108;
+    public static final int ACK_BUNDLE = 0x5109;
+    public static final int ACK_PREVIEW = 0x510a;
+
+    /** The flag of ALIVE that lets the daemons bundle the acknowledgements (spec 60 §4.10). */
+    private static final byte READS_BUNDLES = 1;
 
     /** The epoch that marks an extension. It cannot be a real epoch, because no member has the node ID 0. */
     private static final SyncEpoch MARKER = new SyncEpoch(0x51554f52, 0, new CpgProcessId(0, 0));
@@ -39,7 +45,7 @@ public record DcdbExtensionMessage(int type, SyncEpoch epoch, byte[] body) {
 
     /** Encodes a sign of life, with the sender's clock in seconds. */
     public static byte[] alive(int time) {
-        return new DcdbExtensionMessage(ALIVE, SyncEpoch.NONE, new byte[0]).encode(time);
+        return new DcdbExtensionMessage(ALIVE, SyncEpoch.NONE, new byte[] {READS_BUNDLES}).encode(time);
     }
 
     /** Encodes a request that these members show a sign of life, with the sender's clock in seconds. */
@@ -62,9 +68,15 @@ public record DcdbExtensionMessage(int type, SyncEpoch epoch, byte[] body) {
         return false;
     }
 
-    /** Returns whether the message is about a process, and so is valid whatever exchange it names. */
+    /** Returns whether the message is about a process or has epochs of its own, and so is valid whatever exchange it names. */
     public boolean isOfAnyExchange() {
-        return type == PROBE || type == ALIVE || type == GOODBYE;
+        return type == PROBE || type == ALIVE || type == GOODBYE || type == ACK_BUNDLE || type == ACK_PREVIEW;
+    }
+
+    /** Returns whether an encoded message is an acknowledgement or a bundle. Those are not delivered one for one as they were sent. */
+    public static boolean isAckOrBundle(byte[] message) {
+        int type = message.length < Short.BYTES ? 0 : Endian.LITTLE.getU16(message, 0);
+        return type == ACK || type == ACK_BUNDLE || type == ACK_PREVIEW;
     }
 
     /** Returns whether a state message carries an extension. */

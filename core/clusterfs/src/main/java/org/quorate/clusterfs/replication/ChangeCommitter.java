@@ -12,6 +12,7 @@ import org.quorate.clusterfs.commit.CommitAckTable;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.commit.LastTerm;
 import org.quorate.clusterfs.commit.ProposedChange;
+import org.quorate.clusterfs.commit.SharedAck;
 import org.quorate.clusterfs.commit.TreeFork;
 import org.quorate.clusterfs.commit.WriteAuthority;
 import org.quorate.clusterfs.message.CpgProcessId;
@@ -26,8 +27,9 @@ import org.quorate.clusterfs.tree.StoreException;
  * group's order.
  *
  * <p>A member whose uncommitted changes are all its own does not wait for its own acknowledgement, since it knows what
- * it has stored. That lets the acknowledgement travel with its next change. A member never applies another member's
- * change early, because that change's caller would lose the result if an exchange then replaced its node's tree.
+ * it has stored. It also counts the acknowledgements that its daemon has seen on the token. That lets all of them travel
+ * with its next change. A member never applies another member's change early, because that change's caller would lose
+ * the result if an exchange then replaced its node's tree.
  */
 final class ChangeCommitter {
     private final ReplicationStateMachine machine;
@@ -71,6 +73,9 @@ final class ChangeCommitter {
     /** The position of the last change that another member sent, or that was carried into the term. */
     private long othersEnd;
 
+    /** The end of the log at the last tick. */
+    private long endAtTick;
+
     ChangeCommitter(ReplicationStateMachine machine, TreeReplication files, CommitLog log) {
         this.machine = machine;
         this.files = files;
@@ -87,6 +92,7 @@ final class ChangeCommitter {
         committed = log.applied();
         agreed = committed;
         othersEnd = log.end();
+        endAtTick = log.end();
         sent = new CommitAck(log.applied(), log.hashAt(log.applied()), log.applied());
         isOpen = false;
         isAckUnderWay = false;
@@ -126,17 +132,46 @@ final class ChangeCommitter {
         advance();
     }
 
-    void acknowledged(CpgProcessId sender, CommitAck ack) throws StoreException {
-        isAckUnderWay &= !sender.equals(machine.self());
-        if (ack.received() > log.end()
-                || (ack.received() >= log.applied() && ack.hash() != log.hashAt(ack.received()))) {
-            diverged(sender);
-            return;
+    /** Counts acknowledgements that the group has delivered. */
+    void acknowledged(List<SharedAck> delivered) throws StoreException {
+        for (SharedAck shared : delivered) {
+            isAckUnderWay &= !shared.senders().contains(machine.self());
+            if (matchesLog(shared.ack())) {
+                acks.put(shared);
+            } else {
+                diverged(shared.senders().getFirst());
+            }
         }
-        acks.put(sender, ack);
         isConfirming &= acks.receivedByAll() <= agreed;
         agreed = acks.committed(agreed);
         advance();
+    }
+
+    /** Commits this member's own changes by acknowledgements that the group has yet to deliver. */
+    void previewed(List<SharedAck> undelivered) throws StoreException {
+        if (isOpen) {
+            commitOwnChanges(undelivered);
+            advance();
+        }
+    }
+
+    private void commitOwnChanges(List<SharedAck> undelivered) {
+        if (othersEnd > agreed || committed == log.end()) {
+            return;
+        }
+        List<SharedAck> known = new ArrayList<>();
+        for (SharedAck shared : undelivered) {
+            if (matchesLog(shared.ack())) {
+                known.add(shared);
+            }
+        }
+        known.add(new SharedAck(log.ack(), List.of(machine.self())));
+        committed = acks.committedWith(known, committed);
+    }
+
+    private boolean matchesLog(CommitAck ack) {
+        return ack.received() < log.applied()
+                || (ack.received() <= log.end() && ack.hash() == log.hashAt(ack.received()));
     }
 
     /**
@@ -164,8 +199,8 @@ final class ChangeCommitter {
                 log.confirm(acks.receivedByMajority());
             }
             acknowledge();
-            committed = Math.max(
-                    committed, othersEnd <= agreed ? acks.committedWith(machine.self(), log.ack(), agreed) : agreed);
+            committed = Math.max(committed, agreed);
+            commitOwnChanges(List.of());
         }
         if (files.quorum().isQuorate() && !hasQuorumBeenBroken()) {
             updateFork();
@@ -202,7 +237,7 @@ final class ChangeCommitter {
 
     /** Sends an acknowledgement if the others may need one. */
     void acknowledge() {
-        if (!isOpen || areAcksHeld || machine.members().isAlone()) {
+        if (!sendsAcks() || areAcksHeld) {
             return;
         }
         CommitAck ack = log.ack();
@@ -221,9 +256,13 @@ final class ChangeCommitter {
 
     /** Resends the acknowledgement, because some members may have missed it, or a change, when the ring changed. */
     void repeatAck() {
-        if (isOpen && !machine.members().isAlone()) {
+        if (sendsAcks()) {
             send(log.ack());
         }
+    }
+
+    boolean sendsAcks() {
+        return isOpen && !machine.members().isAlone();
     }
 
     /** Applies pending changes to the tree and answers their callers. */
@@ -258,6 +297,7 @@ final class ChangeCommitter {
      * earlier.
      */
     void tick() throws StoreException {
+        endAtTick = log.end();
         if (agreed < log.end()) {
             isConfirming = true;
             advance();
@@ -272,9 +312,13 @@ final class ChangeCommitter {
         return committed < log.end() ? acks.lacking(committed + 1) : List.of();
     }
 
-    /** Returns whether the oldest change waits, and beginning to confirm would not commit it. */
+    /**
+     * Returns whether the oldest change waits, and beginning to confirm would not commit it. Under load some change is always in flight,
+     * so a member for which no caller can be waiting leaves the first tick to the writers.
+     */
     boolean isBlocked() {
-        return committed < log.end() && (isConfirming || acks.receivedByMajority() <= committed);
+        boolean isUrgent = !callers.isEmpty() || log.isFull() || committed < endAtTick;
+        return isUrgent && committed < log.end() && (isConfirming || acks.receivedByMajority() <= committed);
     }
 
     /** Returns the members without which the last changes were committed. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
@@ -15,6 +16,7 @@ import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.commit.CommitLogState;
 import org.quorate.clusterfs.commit.LastTerm;
 import org.quorate.clusterfs.commit.ProposedChange;
+import org.quorate.clusterfs.commit.SharedAck;
 import org.quorate.clusterfs.commit.StoredRing;
 import org.quorate.clusterfs.commit.SyncPosition;
 import org.quorate.clusterfs.commit.TreeFork;
@@ -266,14 +268,21 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             }
             case DcdbExtensionMessage.ACK -> {
                 CommitAck ack = decoded(sender, CommitAck.decode(message.body()));
-                if (ack != null && phase == Phase.TERM) {
-                    store(() -> committer.acknowledged(sender, ack));
-                } else if (ack != null && phase == Phase.MIXED) {
-                    machine.log(Level.CRIT, "the hello of a member was lost in a ring change - trigger resync");
-                    machine.leave();
+                if (ack != null) {
+                    acknowledged(List.of(new SharedAck(ack, List.of(sender))));
                 }
             }
-            case DcdbExtensionMessage.PROBE -> probes.probeReceived(sender, message);
+            case DcdbExtensionMessage.ACK_BUNDLE -> withBundle(sender, message, this::acknowledged);
+            case DcdbExtensionMessage.ACK_PREVIEW -> {
+                if (phase == Phase.TERM) {
+                    withBundle(sender, message, acks -> store(() -> committer.previewed(acks)));
+                }
+            }
+            case DcdbExtensionMessage.PROBE -> {
+                if (probes.probeReceived(sender, message)) {
+                    answerProbe();
+                }
+            }
             case DcdbExtensionMessage.ALIVE -> lastTerm.aliveFrom(sender.nodeId());
             case DcdbExtensionMessage.GOODBYE -> lastTerm.goodbyeFrom(sender.nodeId());
             case DcdbExtensionMessage.FSYNC_REQUEST -> withPosition(sender, message, fsync::requestReceived);
@@ -288,6 +297,31 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             default -> {
                 // A later release sent this message, and expects this release to ignore it.
             }
+        }
+    }
+
+    private void acknowledged(List<SharedAck> acks) {
+        if (phase == Phase.TERM) {
+            store(() -> committer.acknowledged(acks));
+        } else if (phase == Phase.MIXED) {
+            machine.log(Level.CRIT, "the hello of a member was lost in a ring change - trigger resync");
+            machine.leave();
+        }
+    }
+
+    /** Any message is a sign of life. An acknowledgement can ride on the token, and replaces one that is stuck in another node's queue. */
+    private void answerProbe() {
+        if (phase == Phase.TERM && committer.sendsAcks()) {
+            committer.repeatAck();
+        } else {
+            probes.sendAlive();
+        }
+    }
+
+    private void withBundle(CpgProcessId sender, DcdbExtensionMessage message, Consumer<List<SharedAck>> handler) {
+        List<SharedAck> acks = decoded(sender, SharedAck.decodeBundle(message.body(), machine.epoch()));
+        if (acks != null && !acks.isEmpty()) {
+            handler.accept(acks);
         }
     }
 

@@ -17,11 +17,13 @@ final class GroupMemberTable {
     }
 
     private final TreeMap<CpgProcessId, Member> members = new TreeMap<>();
+    private List<CpgProcessId> all = List.of();
 
     /** Replaces the members. All of them start unsynced and without a state. */
     void reset(Collection<CpgProcessId> present) {
         members.clear();
         present.forEach(member -> members.put(member, new Member()));
+        all = List.copyOf(members.keySet());
     }
 
     boolean contains(CpgProcessId process) {
@@ -30,7 +32,7 @@ final class GroupMemberTable {
 
     /** Returns all members in ascending order. */
     List<CpgProcessId> all() {
-        return List.copyOf(members.keySet());
+        return all;
     }
 
     Set<Integer> nodeIds() {

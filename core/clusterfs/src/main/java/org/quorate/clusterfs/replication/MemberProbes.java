@@ -24,7 +24,7 @@ final class MemberProbes {
     /** Tells the daemon that this process answers probes, and so may be evicted. */
     void admitted() {
         isProbeUnderWay = false;
-        answer();
+        sendAlive();
     }
 
     void probe(List<CpgProcessId> awaited) {
@@ -38,14 +38,13 @@ final class MemberProbes {
         }
     }
 
-    void probeReceived(CpgProcessId sender, DcdbExtensionMessage probe) {
+    /** Returns whether the probe asks this member for a sign of life. */
+    boolean probeReceived(CpgProcessId sender, DcdbExtensionMessage probe) {
         isProbeUnderWay &= !sender.equals(machine.self());
-        if (probe.probes(machine.self())) {
-            answer();
-        }
+        return probe.probes(machine.self());
     }
 
-    private void answer() {
+    void sendAlive() {
         machine.send(DcdbExtensionMessage::alive);
     }
 }

@@ -5,15 +5,18 @@ import org.quorate.base.wire.Endian;
 import org.quorate.totem.wire.DecodeResult;
 import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.MessageType;
+import org.quorate.totem.wire.OrfToken;
 import org.quorate.totem.wire.TotemHeader;
 
 /**
- * Classifies Totem messages. Totem's control messages are kept as they are. Ordered messages are searched for payloads,
+ * Classifies Totem messages. Totem's control messages are kept, except for the hashes of files' changes on a token.
+ * Ordered messages are searched for payloads,
  * including those that encapsulate a message of an old ring (spec 20 §2.4).
  */
 final class TotemPayloadScanner {
     private final SenderPacketSorter ordered;
     private final McastMessage mcast = new McastMessage();
+    private final OrfToken token = new OrfToken();
 
     TotemPayloadScanner(SenderPacketSorter ordered) {
         this.ordered = ordered;
@@ -41,6 +44,10 @@ final class TotemPayloadScanner {
                 ordered(bytes, offset, part, order);
             }
             return true;
+        } else if (type == MessageType.ORF_TOKEN
+                && token.decode(bytes, offset, part.length(), order) == DecodeResult.VALID) {
+            MessageByteLocations.Part acks = part.from(token.acksOffset());
+            token.acks.forEachHash(at -> acks.blank(at, at + Long.BYTES));
         }
         return false;
     }

@@ -6,16 +6,19 @@ import org.quorate.base.wire.Endian;
 import org.quorate.knet.packet.DataPacket;
 import org.quorate.knet.packet.PacketHeader;
 import org.quorate.totem.PackedMessageLayout;
+import org.quorate.totem.wire.DecodeResult;
 import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.MessageType;
+import org.quorate.totem.wire.OrfToken;
 import org.quorate.totem.wire.TotemHeader;
 
 /**
  * A checksum over all outputs of a node except application payloads. For a packet of messages it covers the headers, up
- * to and including the message lengths. Any other packet is covered completely.
+ * to and including the message lengths. Any other packet is covered completely, except for the acknowledgements on a token.
  */
 final class PayloadFreeOutputDigest {
     private final CRC32C sum = new CRC32C();
+    private final OrfToken token = new OrfToken();
 
     int value() {
         return (int) sum.getValue();
@@ -30,7 +33,7 @@ final class PayloadFreeOutputDigest {
         sum.update(packet, offset, Math.min(length, headers(packet, offset, length)));
     }
 
-    private static int headers(byte[] packet, int offset, int length) {
+    private int headers(byte[] packet, int offset, int length) {
         if (length < DataPacket.HEADER_BYTES
                 || PacketHeader.version(packet, offset) != PacketHeader.VERSION
                 || PacketHeader.type(packet, offset) != PacketHeader.DATA) {
@@ -44,8 +47,13 @@ final class PayloadFreeOutputDigest {
         return begins ? at + ringHeaders(packet, offset + at, length - at) : at;
     }
 
-    private static int ringHeaders(byte[] message, int offset, int length) {
+    private int ringHeaders(byte[] message, int offset, int length) {
         @Nullable Endian order = length < McastMessage.HEADER_BYTES ? null : TotemHeader.byteOrder(message, offset);
+        if (order != null
+                && TotemHeader.type(message, offset) == MessageType.ORF_TOKEN.number()
+                && token.decode(message, offset, length, order) == DecodeResult.VALID) {
+            return token.acksOffset();
+        }
         if (order == null || TotemHeader.type(message, offset) != MessageType.MCAST.number()) {
             return length;
         }

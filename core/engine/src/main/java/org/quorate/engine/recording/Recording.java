@@ -15,11 +15,11 @@ import org.quorate.engine.ReplayCompatibility;
  * <p>A file starts with a magic line, followed by blocks that each have a type, a length, a checksum and content. The
  * first block is the origin, then come the segments, and then the end block, without which the file is truncated.
  * Layout 1 is like layout 2, but lacks the byte before the origin that says whether payloads are included. Layouts 3 to
- * 9 and A have the same format as 2, but their nodes have a different {@link ReplayCompatibility}.
+ * 9, A and B have the same format as 2, but their nodes have a different {@link ReplayCompatibility}.
  */
 public final class Recording {
     /** The first bytes of every file, which include the layout version. */
-    private static final byte[] MAGIC = "quorate recording A\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] MAGIC = "quorate recording B\n".getBytes(StandardCharsets.US_ASCII);
 
     private static final int VERSION_AT = MAGIC.length - 2;
     private static final char FIRST_LAYOUT = '1';
@@ -31,6 +31,7 @@ public final class Recording {
     private static final char SECOND_COMMIT_LAYOUT = '7';
     private static final char VAIN_WAIT_LAYOUT = '8';
     private static final char NO_EVICTION_LAYOUT = '9';
+    private static final char MULTICAST_ACKS_LAYOUT = 'A';
     private static final int PAYLOADS = 1;
 
     private static final int ORIGIN = 1;
@@ -162,6 +163,7 @@ public final class Recording {
             case LAYOUT_7 -> SECOND_COMMIT_LAYOUT;
             case LAYOUT_8 -> VAIN_WAIT_LAYOUT;
             case LAYOUT_9 -> NO_EVICTION_LAYOUT;
+            case LAYOUT_A -> MULTICAST_ACKS_LAYOUT;
             case CURRENT -> MAGIC[VERSION_AT];
         };
         out.write(magic);
@@ -250,6 +252,7 @@ public final class Recording {
             case SECOND_COMMIT_LAYOUT -> ReplayCompatibility.LAYOUT_7;
             case VAIN_WAIT_LAYOUT -> ReplayCompatibility.LAYOUT_8;
             case NO_EVICTION_LAYOUT -> ReplayCompatibility.LAYOUT_9;
+            case MULTICAST_ACKS_LAYOUT -> ReplayCompatibility.LAYOUT_A;
             default -> ReplayCompatibility.CURRENT;
         };
     }
@@ -263,10 +266,11 @@ public final class Recording {
             throw new DamagedRecordingException("the recording is truncated: it ends after " + file.length + " bytes");
         }
         char layout = (char) file[VERSION_AT];
-        boolean known = (layout >= FIRST_LAYOUT && layout <= NO_EVICTION_LAYOUT) || layout == MAGIC[VERSION_AT];
+        boolean known = (layout >= FIRST_LAYOUT && layout <= NO_EVICTION_LAYOUT)
+                || (layout >= MULTICAST_ACKS_LAYOUT && layout <= MAGIC[VERSION_AT]);
         if (!known || file[VERSION_AT + 1] != '\n') {
             throw new DamagedRecordingException("this is a recording of layout " + layout
-                    + ", and this program reads layouts 1 to 9 and A: use the program that wrote it");
+                    + ", and this program reads layouts 1 to 9, A and B: use the program that wrote it");
         }
         return layout;
     }

@@ -247,8 +247,8 @@ public final class RecordingRedactor {
     }
 
     private static byte[] withoutPayload(byte[] message) {
-        byte[] copy = new byte[message.length];
-        System.arraycopy(message, 0, copy, 0, CpgPayload.inspectedBytes(message, 0, message.length));
+        byte[] copy = message.clone();
+        CpgPayload.redactSent(copy, 0, copy.length);
         return copy;
     }
 

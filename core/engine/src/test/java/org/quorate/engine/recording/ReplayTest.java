@@ -535,8 +535,8 @@ final class ReplayTest {
                         Recording.read("totem {\n version: 2\n}\n more and more".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(DamagedRecordingException.class)
                 .hasMessage("this is not a Quorate recording");
-        assertThatThrownBy(() -> Recording.read("quorate recording B\n...".getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(() -> Recording.read("quorate recording C\n...".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(DamagedRecordingException.class)
-                .hasMessageContaining("layout B, and this program reads layouts 1 to 9 and A");
+                .hasMessageContaining("layout C, and this program reads layouts 1 to 9, A and B");
     }
 }

@@ -41,6 +41,9 @@ public final class CpgConnection {
     /** Whether the client was evicted and has not joined since. Its messages are discarded. */
     boolean isEvicted;
 
+    /** Whether the client has said in this membership that it reads bundles of acknowledgements (spec 60 §4.10). */
+    boolean readsAckBundles;
+
     // These fields belong to the UnresponsiveClientDetector.
     boolean isProbed;
     int probingNodeId;

@@ -32,4 +32,12 @@ public final class CpgPayload {
     public static int inspectedBytes(byte[] buffer, int offset, int length) {
         return PmxcfsMessageClassifier.inspectedBytes(buffer, offset, length);
     }
+
+    /**
+     * Zeroes what a replay does not need of a local client's whole payload. Besides the {@link #inspectedBytes}, that leaves the flags of
+     * a sign of life, and an acknowledgement without its hash.
+     */
+    public static void redactSent(byte[] buffer, int offset, int length) {
+        PmxcfsMessageClassifier.redactSent(buffer, offset, length);
+    }
 }

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -52,6 +53,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     private final Log log;
     private final ServiceMessageSender channel;
     private final UnresponsiveClientDetector detector;
+    private final PmxcfsAckCollector ackCollector;
     private boolean evicts = true;
 
     private final CpgProcessTable processes = new CpgProcessTable();
@@ -92,6 +94,13 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         this.log = log;
         this.channel = channel;
         this.detector = new UnresponsiveClientDetector(timers, flowControl, this::evict);
+        this.ackCollector = new PmxcfsAckCollector(
+                localNodeId, channel, (member, message) -> sendWhole(member, message, 0, message.length));
+    }
+
+    /** Lets the acknowledgements of pmxcfs ride on the token, whenever all nodes and members support that. */
+    public void carryAcksOnToken() {
+        channel.carryAcksFor(ackCollector);
     }
 
     /** Turns evictions off. This exists only for replaying recordings up to layout 9. */
@@ -142,6 +151,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
 
     private void removeFromGroup(CpgConnection connection) {
         detector.cancel(connection);
+        ackCollector.remove(connection);
         GroupName group = connection.group;
         if (group != null && connection.state != CpgConnection.State.LEAVE_STARTED) {
             connection.state = CpgConnection.State.LEAVE_STARTED;
@@ -180,6 +190,9 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
                 connection.wantsTotemConfiguration = (flags & INITIAL_TOTEM_CONF) != 0;
                 connection.isEvictable = evicts && (flags & EVICTABLE) != 0 && group.isPmxcfsDatabase();
                 connection.isEvicted = false;
+                if (group.isPmxcfsDatabase()) {
+                    ackCollector.add(connection);
+                }
                 send(
                         CpgJoinLeaveMessage.JOIN_FUNCTION,
                         new CpgJoinLeaveMessage(group, pid, CpgChangeReason.JOIN)
@@ -203,6 +216,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
                     yield StatusCode.NOT_EXIST;
                 }
                 detector.cancel(connection);
+                ackCollector.remove(connection);
                 connection.state = CpgConnection.State.LEAVE_STARTED;
                 send(
                         CpgJoinLeaveMessage.LEAVE_FUNCTION,
@@ -245,16 +259,28 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         if (length > MAX_WHOLE_MESSAGE) {
             return StatusCode.TOO_BIG;
         }
-        byte[] header = connection.messageHeader;
-        CpgMulticastMessage.putWhole(
-                header, group, connection.pid, new OriginatingClientId(localNodeId, connection.number), length);
-        boolean sent =
-                channel.trySend(ServiceId.CPG, CpgMulticastMessage.WHOLE_FUNCTION, header, payload, offset, length);
-        if (sent && group.isPmxcfsDatabase()) {
+        boolean isPmxcfs = group.isPmxcfsDatabase();
+        boolean sent = (isPmxcfs && ackCollector.carry(connection, payload, offset, length))
+                || sendWhole(connection, payload, offset, length);
+        if (sent && isPmxcfs) {
             PmxcfsMessageClassifier.queued(payload, offset, length).ifPresent(channel::onCommitStep);
-            connection.isEvictable |= evicts && PmxcfsMessageClassifier.isAlive(payload, offset, length);
+            if (PmxcfsMessageClassifier.isAlive(payload, offset, length)) {
+                connection.isEvictable |= evicts;
+                connection.readsAckBundles = PmxcfsMessageClassifier.readsBundles(payload, offset, length);
+            }
         }
         return afterSending(group, sent);
+    }
+
+    private boolean sendWhole(CpgConnection member, byte[] payload, int offset, int length) {
+        byte[] header = member.messageHeader;
+        CpgMulticastMessage.putWhole(
+                header,
+                Objects.requireNonNull(member.group),
+                member.pid,
+                new OriginatingClientId(localNodeId, member.number),
+                length);
+        return channel.trySend(ServiceId.CPG, CpgMulticastMessage.WHOLE_FUNCTION, header, payload, offset, length);
     }
 
     private StatusCode afterSending(GroupName group, boolean sent) {

@@ -4,11 +4,12 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.quorate.base.wire.Endian;
 import org.quorate.totem.PmxcfsCommitStep;
+import org.quorate.totem.wire.AckBundle;
 
 /**
  * Classifies the messages of pmxcfs's database group by their type (spec 60 §4.1, §4.9). The commit steps only time
- * the token, so a wrong guess costs time and nothing else. Probes and their answers decide about an eviction, so they
- * are validated completely.
+ * the token, so a wrong guess costs time and nothing else. Probes and their answers decide about an eviction, and
+ * acknowledgements leave the ordinary path, so those are validated completely.
  */
 final class PmxcfsMessageClassifier {
     private static final int CHANGE = 0;
@@ -16,6 +17,9 @@ final class PmxcfsMessageClassifier {
     private static final int ACK = 0x5102;
     private static final int PROBE = 0x5103;
     private static final int ALIVE = 0x5104;
+
+    /** The flag in the body of ALIVE with which a member says that it reads bundles of acknowledgements. */
+    private static final int READS_BUNDLES = 1;
 
     /** The subtype 0 and the protocol version 1, which follow the type in every state message. */
     private static final byte[] STATE_MESSAGE = {0, 0, 1, 0, 0, 0};
@@ -25,7 +29,7 @@ final class PmxcfsMessageClassifier {
 
     private static final int RESERVED_AT = 12;
     private static final int EPOCH_AT = 16;
-    private static final int STATE_HEADER_BYTES = 32;
+    static final int STATE_HEADER_BYTES = 32;
     private static final int EXTENSION_HEADER_BYTES = 48;
     private static final int PROBED_PROCESSES_AT = EXTENSION_HEADER_BYTES + Integer.BYTES;
     private static final int PROCESS_BYTES = 2 * Integer.BYTES;
@@ -50,6 +54,40 @@ final class PmxcfsMessageClassifier {
 
     static boolean isAlive(byte[] payload, int offset, int length) {
         return type(payload, offset, length) == ALIVE && isExtension(payload, offset, length);
+    }
+
+    /** Returns whether the sender of a message for which {@link #isAlive} is true reads bundles. */
+    static boolean readsBundles(byte[] payload, int offset, int length) {
+        return length > EXTENSION_HEADER_BYTES && (payload[offset + EXTENSION_HEADER_BYTES] & READS_BUNDLES) != 0;
+    }
+
+    /** Returns whether the message is an acknowledgement that a bundle can hold without loss. */
+    static boolean isPlainAck(byte[] payload, int offset, int length) {
+        return length == STATE_HEADER_BYTES + AckBundle.ACK_BYTES
+                && type(payload, offset, length) == ACK
+                && isExtension(payload, offset, length);
+    }
+
+    /** Returns an extension of this type, whose body is the bundle. */
+    static byte[] extension(int type, AckBundle acks) {
+        byte[] message = new byte[EXTENSION_HEADER_BYTES + acks.length()];
+        Endian.LITTLE.putShort(message, 0, type);
+        System.arraycopy(STATE_MESSAGE, 0, message, Short.BYTES, STATE_MESSAGE.length);
+        System.arraycopy(MARKER, 0, message, EPOCH_AT, MARKER.length);
+        acks.encode(message, EXTENSION_HEADER_BYTES);
+        return message;
+    }
+
+    /** Implements {@link CpgPayload#redactSent}. */
+    static void redactSent(byte[] payload, int offset, int length) {
+        if (isPlainAck(payload, offset, length)) {
+            Endian.LITTLE.putLong(payload, offset + STATE_HEADER_BYTES + AckBundle.HASH_AT, 0);
+            return;
+        }
+        int kept = isAlive(payload, offset, length)
+                ? Math.min(length, EXTENSION_HEADER_BYTES + 1)
+                : inspectedBytes(payload, offset, length);
+        Arrays.fill(payload, offset + kept, offset + length, (byte) 0);
     }
 
     /** Returns whether the message is a well-formed probe that names this process. */

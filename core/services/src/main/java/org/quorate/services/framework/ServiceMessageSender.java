@@ -1,6 +1,7 @@
 package org.quorate.services.framework;
 
 import java.util.ArrayDeque;
+import org.quorate.totem.AckCollector;
 import org.quorate.totem.OrderedSender;
 import org.quorate.totem.PmxcfsCommitStep;
 import org.quorate.totem.TotemGroup;
@@ -61,6 +62,16 @@ public final class ServiceMessageSender {
     /** Delegates to {@link OrderedSender#onCommitStep}. */
     public void onCommitStep(PmxcfsCommitStep step) {
         sender.onCommitStep(step);
+    }
+
+    /** Delegates to {@link OrderedSender#carryAcksFor}. */
+    public void carryAcksFor(AckCollector collector) {
+        sender.carryAcksFor(collector);
+    }
+
+    /** Works like {@link OrderedSender#carryAck}, unless the acknowledgement would overtake a waiting message. */
+    public boolean carryAck(int pid, byte[] ack, int offset) {
+        return waiting.isEmpty() && sender.carryAck(pid, ack, offset);
     }
 
     /** Sends as many waiting messages as there is room for, after the token has been passed on. */

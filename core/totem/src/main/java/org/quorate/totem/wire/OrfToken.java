@@ -18,6 +18,8 @@ import org.quorate.base.wire.Endian;
  * 53 i32 rtr_list_entries n
  * 57 n × { u32 ring rep, u64 ring seq, u32 seq }
  * </pre>
+ *
+ * <p>Among Quorate nodes a trailer may follow: the byte {@code Q}, u16 {@link #carriers}, and an {@link AckBundle} (spec 60 §4.10).
  */
 public final class OrfToken {
     /** The maximum number of retransmit requests in one token. */
@@ -38,9 +40,12 @@ public final class OrfToken {
     private static final int REQUEST_COUNT_AT = 53;
     private static final int REQUESTS_AT = 57;
     private static final int REQUEST_BYTES = 16;
+    private static final byte TRAILER_MARK = 'Q';
+    private static final int TRAILER_HEADER_BYTES = 3;
 
     /** The size of the largest token that this node sends, in bytes. */
-    public static final int MAX_BYTES = REQUESTS_AT + MAX_REQUESTS * REQUEST_BYTES;
+    public static final int MAX_BYTES =
+            REQUESTS_AT + MAX_REQUESTS * REQUEST_BYTES + TRAILER_HEADER_BYTES + AckBundle.MAX_BYTES;
 
     public final TotemHeader header = new TotemHeader();
     public int seq;
@@ -52,6 +57,11 @@ public final class OrfToken {
     public int backlog;
     public int fcc;
     public int retransFlag;
+
+    /** How many members in a row have shown that they carry acknowledgements. Other software drops the trailer, and so resets this. */
+    public int carriers;
+
+    public final AckBundle acks = new AckBundle();
 
     private int requestCount;
     private final int[] requestRep = new int[MAX_REQUESTS];
@@ -88,7 +98,27 @@ public final class OrfToken {
             requestRingSeq[i] = order.getLong(buffer, at + 4);
             requestSeq[i] = order.getInt(buffer, at + 12);
         }
+        dropTrailer();
+        int trailer = offset + trailerOffset();
+        if (length >= acksOffset() && buffer[trailer] == TRAILER_MARK) {
+            carriers = Endian.LITTLE.getU16(buffer, trailer + 1);
+            acks.decode(buffer, offset + acksOffset(), length - acksOffset());
+        }
         return DecodeResult.VALID;
+    }
+
+    private int trailerOffset() {
+        return REQUESTS_AT + requestCount * REQUEST_BYTES;
+    }
+
+    /** Returns where the acknowledgements begin in the encoded token, if it has any. */
+    public int acksOffset() {
+        return trailerOffset() + TRAILER_HEADER_BYTES;
+    }
+
+    public void dropTrailer() {
+        carriers = 0;
+        acks.clear();
     }
 
     /** Returns the bytes written, at most {@link #MAX_BYTES}. */
@@ -110,7 +140,13 @@ public final class OrfToken {
             le.putLong(buffer, at + 4, requestRingSeq[i]);
             le.putInt(buffer, at + 12, requestSeq[i]);
         }
-        return REQUESTS_AT + requestCount * REQUEST_BYTES;
+        if (carriers == 0 && acks.isEmpty()) {
+            return trailerOffset();
+        }
+        buffer[offset + trailerOffset()] = TRAILER_MARK;
+        le.putShort(buffer, offset + trailerOffset() + 1, carriers);
+        acks.encode(buffer, offset + acksOffset());
+        return acksOffset() + acks.length();
     }
 
     /**
@@ -131,6 +167,7 @@ public final class OrfToken {
         fcc = 0;
         retransFlag = retransmitting ? 1 : 0;
         requestCount = 0;
+        dropTrailer();
     }
 
     public boolean isOf(RingId ring) {

@@ -22,6 +22,7 @@ import org.quorate.client.RequestRefusedException;
 import org.quorate.client.RingChange;
 import org.quorate.client.service.EvictableGroupListener;
 import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.message.DcdbExtensionMessage;
 import org.quorate.clusterfs.message.PmxcfsGroup;
 import org.quorate.clusterfs.replication.DeliveredMessage;
 
@@ -83,7 +84,7 @@ final class CpgGroupSession implements EvictableGroupListener {
     /** The number of messages that the sender thread has yet to send. */
     private final AtomicInteger unsent = new AtomicInteger();
 
-    /** The number of this member's messages that have not been delivered back yet. */
+    /** The number of this member's messages that have not been delivered back yet, without its acknowledgements. */
     private final AtomicInteger underWay = new AtomicInteger();
 
     /** The current batch, which belongs to the group's thread. */
@@ -157,7 +158,8 @@ final class CpgGroupSession implements EvictableGroupListener {
 
     /** Sends a message, or queues it for the sender thread. */
     void enqueue(byte[] message) {
-        if (underWay.incrementAndGet() > MOST_SENT_AT_ONCE || unsent.get() > 0 || !isTakenAtOnce(message)) {
+        int inFlight = DcdbExtensionMessage.isAckOrBundle(message) ? underWay.get() : underWay.incrementAndGet();
+        if (inFlight > MOST_SENT_AT_ONCE || unsent.get() > 0 || !isTakenAtOnce(message)) {
             queue(() -> message);
         }
     }
@@ -263,10 +265,10 @@ final class CpgGroupSession implements EvictableGroupListener {
         if (isLeaveDelivered) {
             return;
         }
-        if (message.sender().equals(self)) {
+        byte[] content = message.content();
+        if (message.sender().equals(self) && !DcdbExtensionMessage.isAckOrBundle(content)) {
             underWay.decrementAndGet();
         }
-        byte[] content = message.content();
         batch.add(new DeliveredMessage(process(message.sender()), content));
         batchBytes += content.length;
         if (batch.size() >= MOST_IN_BATCH || batchBytes >= MOST_BYTES_IN_BATCH) {

@@ -1,6 +1,5 @@
 package org.quorate.runtime.ipc;
 
-import java.util.Arrays;
 import java.util.function.LongSupplier;
 import org.quorate.engine.Node;
 import org.quorate.engine.NodeInput;
@@ -43,7 +42,7 @@ public final class ReplayedClientsFactory implements RecordedClientReplayer.Fact
             return request;
         }
         byte[] message = request.message().clone();
-        Arrays.fill(message, begin + CpgPayload.inspectedBytes(message, begin, length - begin), length, (byte) 0);
+        CpgPayload.redactSent(message, begin, length - begin);
         return new NodeInput.ClientRequest(request.client(), request.id(), message);
     }
 
