@@ -1,6 +1,6 @@
 package org.quorate.runtime;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.quorate.engine.Node;
 import org.quorate.ipc.libqb.ClientLagObserver;
@@ -43,7 +43,7 @@ public final class SlowClientBackpressure implements EventLoopHook, ClientLagObs
         void reportLag(long nowNanos, ClientLagObserver observer);
     }
 
-    private final List<BacklogSource> readers;
+    private BacklogSource[] readers;
     private final WindowSetter window;
     private long most;
     private long all;
@@ -63,12 +63,13 @@ public final class SlowClientBackpressure implements EventLoopHook, ClientLagObs
 
     SlowClientBackpressure(WindowSetter window, List<BacklogSource> readers) {
         this.window = window;
-        this.readers = new ArrayList<>(readers);
+        this.readers = readers.toArray(BacklogSource[]::new);
     }
 
     /** Adds another set of clients to watch. It must be called before the node runs. */
     public void follow(BacklogSource more) {
-        readers.add(more);
+        readers = Arrays.copyOf(readers, readers.length + 1);
+        readers[readers.length - 1] = more;
     }
 
     @Override

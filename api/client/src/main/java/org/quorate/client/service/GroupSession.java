@@ -46,6 +46,9 @@ final class GroupSession implements Group, ServiceListener {
     private static final long LEAVE_NANOS = 5_000_000_000L;
 
     private final String name;
+    /** The description of a send in error messages. */
+    private final String sending;
+
     private final byte[] nameBytes;
     private final int localNode;
     private final ConnectOptions options;
@@ -75,6 +78,7 @@ final class GroupSession implements Group, ServiceListener {
 
     GroupSession(NodeEndpoint endpoint, ConnectOptions options, int localNode, String name, GroupListener listener) {
         this.name = name;
+        this.sending = "sending to group '" + name + "'";
         this.nameBytes = name.getBytes(StandardCharsets.UTF_8);
         if (nameBytes.length == 0 || nameBytes.length > MAX_NAME_BYTES) {
             throw new IllegalArgumentException("a group name must have 1 to " + MAX_NAME_BYTES + " bytes, not "
@@ -154,7 +158,11 @@ final class GroupSession implements Group, ServiceListener {
 
     @Override
     public void caughtUp() {
-        callListener(listener::onCaughtUp);
+        try {
+            listener.onCaughtUp();
+        } catch (RuntimeException | Error e) {
+            throw listenerFailed(e);
+        }
     }
 
     private void onMessage(byte[] buffer, int length) {
@@ -165,7 +173,11 @@ final class GroupSession implements Group, ServiceListener {
         Member sender = new Member(CpgDataMessages.Deliver.nodeId(buffer, 0), CpgDataMessages.Deliver.pid(buffer, 0));
         int start = CpgDataMessages.Deliver.PAYLOAD;
         GroupMessage message = new GroupMessage(sender, Arrays.copyOfRange(buffer, start, start + bytes));
-        callListener(() -> listener.onMessage(message));
+        try {
+            listener.onMessage(message);
+        } catch (RuntimeException | Error e) {
+            throw listenerFailed(e);
+        }
     }
 
     private void onPart(byte[] buffer, int length) {
@@ -199,8 +211,12 @@ final class GroupSession implements Group, ServiceListener {
         try {
             call.run();
         } catch (RuntimeException | Error e) {
-            throw new ListenerFailedException("the listener of group '" + name + "' failed: " + e, e);
+            throw listenerFailed(e);
         }
+    }
+
+    private ListenerFailedException listenerFailed(Throwable e) {
+        return new ListenerFailedException("the listener of group '" + name + "' failed: " + e, e);
     }
 
     private void onChange(CpgMessages.ConfigurationChange event) {
@@ -284,7 +300,7 @@ final class GroupSession implements Group, ServiceListener {
         }
         int most = session.bufferBytes() - HEAD_BYTES;
         if (content.length <= most) {
-            session.send("sending to group '" + name + "'", CpgDataMessages.Multicast.encode(AGREED, content));
+            session.send(sending, CpgDataMessages.Multicast.encode(AGREED, content));
         } else {
             sendInParts(content, most);
         }
@@ -296,8 +312,7 @@ final class GroupSession implements Group, ServiceListener {
             throw new ClusterException("group '" + name + "' has been left");
         }
         return content.length <= session.bufferBytes() - HEAD_BYTES
-                && session.trySend(
-                        "sending to group '" + name + "'", CpgDataMessages.Multicast.encode(AGREED, content));
+                && session.trySend(sending, CpgDataMessages.Multicast.encode(AGREED, content));
     }
 
     private void sendInParts(byte[] content, int most) {

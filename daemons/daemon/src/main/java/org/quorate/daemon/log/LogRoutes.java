@@ -14,10 +14,13 @@ import org.quorate.config.logging.LoggingConfiguration;
  * Decides which destinations receive a log line. {@code fileline} and {@code function_name} have no effect, because log
  * events carry no source location.
  */
+@SuppressWarnings("EnumOrdinal") // The ordinals only index a table in memory.
 final class LogRoutes {
     private final LoggingConfiguration.Timestamp timestamp;
     private final int facility;
     private final Map<LogSubsystem, LogSettings> settings = new EnumMap<>(LogSubsystem.class);
+    /** The answers of {@link #isShown}, which Totem asks several times for each message. */
+    private final boolean[][] shown = new boolean[LogSubsystem.values().length][Level.values().length];
 
     LogRoutes(LoggingConfiguration configuration) {
         this.timestamp = configuration.timestamp();
@@ -29,6 +32,10 @@ final class LogRoutes {
         this.facility = SyslogFacility.numberOf(word);
         for (LogSubsystem subsystem : LogSubsystem.values()) {
             settings.put(subsystem, configuration.of(subsystem.name()));
+            for (Level level : Level.values()) {
+                shown[subsystem.ordinal()][level.ordinal()] =
+                        isOnStderr(subsystem, level) || isInSyslog(subsystem, level) || file(subsystem, level) != null;
+            }
         }
     }
 
@@ -41,7 +48,7 @@ final class LogRoutes {
     }
 
     boolean isShown(LogSubsystem subsystem, Level level) {
-        return isOnStderr(subsystem, level) || isInSyslog(subsystem, level) || file(subsystem, level) != null;
+        return shown[subsystem.ordinal()][level.ordinal()];
     }
 
     boolean isOnStderr(LogSubsystem subsystem, Level level) {

@@ -52,9 +52,9 @@ public final class IpcServer implements AutoCloseable {
     private final @Nullable String socketPath;
     private final Set<PendingIpcHandshake> unfinished = new LinkedHashSet<>();
     private final Set<IpcConnection> connections = new LinkedHashSet<>();
-    private List<IpcConnection> dirty = new ArrayList<>();
-    private List<IpcConnection> flushing = new ArrayList<>();
-    private List<IpcConnection> doomed = new ArrayList<>();
+    private ArrayList<IpcConnection> dirty = new ArrayList<>();
+    private ArrayList<IpcConnection> flushing = new ArrayList<>();
+    private ArrayList<IpcConnection> doomed = new ArrayList<>();
     /** The shared request buffer, which is as large as the largest buffer granted to any client so far. */
     private byte[] requestBuffer = {};
 
@@ -65,7 +65,7 @@ public final class IpcServer implements AutoCloseable {
     private long acceptAgainNanos = NEVER;
     private long retryNanos = NEVER;
     /** The connections whose next request waits for the rate to change. */
-    private final Set<IpcConnection> held = new LinkedHashSet<>();
+    private final LinkedHashSet<IpcConnection> held = new LinkedHashSet<>();
 
     private long patienceEndNanos = NEVER;
     private boolean over;
@@ -353,7 +353,7 @@ public final class IpcServer implements AutoCloseable {
         checkHoldTimeouts(nowNanos);
         retryNanos = NEVER;
         if (!dirty.isEmpty()) {
-            List<IpcConnection> now = dirty;
+            ArrayList<IpcConnection> now = dirty;
             dirty = flushing;
             flushing = now;
             for (int i = 0; i < now.size(); i++) {

@@ -18,7 +18,6 @@ final class ShmClientTransport implements IpcClientTransport {
     private final ShmRingBuffer requests;
     private final ShmRingBuffer responses;
     private final ShmRingBuffer events;
-    private final byte[] bytes = new byte[1];
 
     private ShmClientTransport(
             UnixSocket setup, Arena arena, ShmRingBuffer requests, ShmRingBuffer responses, ShmRingBuffer events) {
@@ -73,7 +72,7 @@ final class ShmClientTransport implements IpcClientTransport {
      */
     private int announce() throws PosixException {
         while (true) {
-            int written = setup.write(bytes, 0, 1);
+            int written = setup.writeZeros(1);
             if (written == 1) {
                 return 0;
             }
@@ -105,7 +104,7 @@ final class ShmClientTransport implements IpcClientTransport {
     public int event(byte[] buffer) {
         int length = events.read(buffer);
         if (length >= 0) {
-            int _ = setup.read(bytes, 0, 1);
+            int _ = setup.skip(1);
         }
         return length;
     }

@@ -6,11 +6,13 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.VarHandle;
+import java.nio.MappedByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.function.IntPredicate;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.file.FileSyscalls;
+import org.quorate.posix.memory.NativeBuffers;
 import org.quorate.posix.memory.SharedMemory;
 import org.quorate.posix.memory.SharedSemaphore;
 
@@ -65,8 +67,9 @@ final class ShmRingBuffer {
 
     private static final VarHandle INT = JAVA_INT.varHandle();
 
-    private final MemorySegment header;
     private final MemorySegment data;
+    private final MappedByteBuffer headerView;
+    private final MappedByteBuffer dataView;
     private final SharedSemaphore semaphore;
     private final String headerPath;
     private final String dataPath;
@@ -75,8 +78,9 @@ final class ShmRingBuffer {
     private int readAt;
 
     private ShmRingBuffer(MemorySegment header, MemorySegment data, String headerPath, String dataPath, int words) {
-        this.header = header;
         this.data = data;
+        this.headerView = NativeBuffers.of(header);
+        this.dataView = NativeBuffers.of(data);
         this.semaphore = new SharedSemaphore(header.asSlice(SEMAPHORE_OFFSET, SharedSemaphore.BYTES));
         this.headerPath = headerPath;
         this.dataPath = dataPath;
@@ -162,8 +166,8 @@ final class ShmRingBuffer {
     }
 
     /** Reads a position that the peer advances. Returns -1 if it is outside the ring. */
-    private int position(long offset) {
-        int position = (int) INT.getAcquire(header, offset);
+    private int position(int offset) {
+        int position = getAcquire(headerView, offset);
         return Integer.compareUnsigned(position, words) < 0 ? position : -1;
     }
 
@@ -213,7 +217,7 @@ final class ShmRingBuffer {
     /** Starts the next chunk and returns the offset of its data. */
     private long begin() {
         setWord(writeAt, 0);
-        INT.setRelease(data, (long) following(writeAt, 1) * WORD, MAGIC_ALLOCATED);
+        setRelease(dataView, following(writeAt, 1) * WORD, MAGIC_ALLOCATED);
         return (long) following(writeAt, CHUNK_HEADER_WORDS) * WORD;
     }
 
@@ -221,8 +225,8 @@ final class ShmRingBuffer {
         int magicAt = following(writeAt, 1);
         setWord(writeAt, length);
         writeAt = next(writeAt, length);
-        INT.setRelease(header, (long) WRITE_OFFSET, writeAt);
-        INT.setRelease(data, (long) magicAt * WORD, MAGIC_COMMITTED);
+        setRelease(headerView, WRITE_OFFSET, writeAt);
+        setRelease(dataView, magicAt * WORD, MAGIC_COMMITTED);
         semaphore.release();
         SharedMemory.settle();
     }
@@ -241,9 +245,9 @@ final class ShmRingBuffer {
 
     private void copyIn(long position, byte[] source, int offset, int length) {
         int first = (int) Math.min(length, ringBytes() - position);
-        MemorySegment.copy(source, offset, data, JAVA_BYTE, position, first);
+        dataView.put((int) position, source, offset, first);
         if (first < length) {
-            MemorySegment.copy(source, offset + first, data, JAVA_BYTE, 0, length - first);
+            dataView.put(0, source, offset + first, length - first);
         }
     }
 
@@ -256,9 +260,8 @@ final class ShmRingBuffer {
 
     /** Returns whether a chunk is waiting whose first word matches. */
     boolean isNext(IntPredicate firstWords) {
-        boolean committed =
-                available() > 0 && (int) INT.getAcquire(data, (long) following(readAt, 1) * WORD) == MAGIC_COMMITTED;
-        return committed && firstWords.test(data.get(JAVA_INT, (long) following(readAt, CHUNK_HEADER_WORDS) * WORD));
+        boolean committed = available() > 0 && getAcquire(dataView, following(readAt, 1) * WORD) == MAGIC_COMMITTED;
+        return committed && firstWords.test(dataView.getInt(following(readAt, CHUNK_HEADER_WORDS) * WORD));
     }
 
     /**
@@ -278,11 +281,11 @@ final class ShmRingBuffer {
 
     private int take(byte[] buffer) {
         int magicAt = following(readAt, 1);
-        if ((int) INT.getAcquire(data, (long) magicAt * WORD) != MAGIC_COMMITTED) {
+        if (getAcquire(dataView, magicAt * WORD) != MAGIC_COMMITTED) {
             semaphore.release();
             return -Errno.EBADMSG;
         }
-        int length = data.get(JAVA_INT, (long) readAt * WORD);
+        int length = dataView.getInt(readAt * WORD);
         if (length < 0 || length > ringBytes() - CHUNK_MARGIN_BYTES) {
             semaphore.release();
             return -Errno.EBADMSG;
@@ -291,16 +294,16 @@ final class ShmRingBuffer {
             semaphore.release();
             return -Errno.ENOBUFS;
         }
-        long start = (long) following(readAt, CHUNK_HEADER_WORDS) * WORD;
+        int start = following(readAt, CHUNK_HEADER_WORDS) * WORD;
         int first = (int) Math.min(length, ringBytes() - start);
-        MemorySegment.copy(data, JAVA_BYTE, start, buffer, 0, first);
+        dataView.get(start, buffer, 0, first);
         if (first < length) {
-            MemorySegment.copy(data, JAVA_BYTE, 0, buffer, first, length - first);
+            dataView.get(0, buffer, first, length - first);
         }
         setWord(readAt, 0);
-        INT.setRelease(data, (long) magicAt * WORD, MAGIC_CONSUMED);
+        setRelease(dataView, magicAt * WORD, MAGIC_CONSUMED);
         readAt = next(readAt, length);
-        INT.setRelease(header, (long) READ_OFFSET, readAt);
+        setRelease(headerView, READ_OFFSET, readAt);
         SharedMemory.settle();
         return length;
     }
@@ -308,15 +311,15 @@ final class ShmRingBuffer {
     // ---- Other header fields
 
     void setFlowControl(int value) {
-        INT.setRelease(header, (long) FLOW_CONTROL_OFFSET, value);
+        setRelease(headerView, FLOW_CONTROL_OFFSET, value);
     }
 
     int flowControl() {
-        return (int) INT.getAcquire(header, (long) FLOW_CONTROL_OFFSET);
+        return getAcquire(headerView, FLOW_CONTROL_OFFSET);
     }
 
     int references() {
-        return (int) INT.getAcquire(header, (long) REFERENCES_OFFSET);
+        return getAcquire(headerView, REFERENCES_OFFSET);
     }
 
     // ---- Positions
@@ -335,14 +338,27 @@ final class ShmRingBuffer {
     }
 
     private void setWord(int position, int value) {
-        data.set(JAVA_INT, (long) position * WORD, value);
+        dataView.putInt(position * WORD, value);
+    }
+
+    /** Reads an aligned word, which is a single load, before all later accesses. */
+    private static int getAcquire(MappedByteBuffer memory, int offset) {
+        int value = memory.getInt(offset);
+        VarHandle.acquireFence();
+        return value;
+    }
+
+    /** Writes an aligned word, which is a single store, after all earlier accesses. */
+    private static void setRelease(MappedByteBuffer memory, int offset, int value) {
+        VarHandle.releaseFence();
+        memory.putInt(offset, value);
     }
 
     // ---- Closing
 
     /** Marks this side as disconnected, as libqb does. */
     void dereference() {
-        INT.setRelease(header, (long) REFERENCES_OFFSET, 0);
+        setRelease(headerView, REFERENCES_OFFSET, 0);
     }
 
     /** Removes the data file and then the header file. */

@@ -16,8 +16,6 @@ import org.quorate.posix.memory.SharedMemory;
  * byte for each request and each event (spec 40 §3).
  */
 final class ShmServerTransport implements IpcServerTransport {
-    private static final int WAKE_CHUNK = 4096;
-    private static final byte[] WAKE_BYTES = new byte[WAKE_CHUNK];
 
     private final UnixSocket setup;
     private final String service;
@@ -26,7 +24,6 @@ final class ShmServerTransport implements IpcServerTransport {
     private final ShmRingBuffer requests;
     private final ShmRingBuffer responses;
     private final ShmRingBuffer events;
-    private final byte[] drained = new byte[64];
     /** The number of events in the ring whose wakeup byte has not been written to the socket. */
     private int unannounced;
 
@@ -108,7 +105,7 @@ final class ShmServerTransport implements IpcServerTransport {
     public void received(int count) {
         int left = count;
         while (left > 0) {
-            int read = setup.read(drained, 0, Math.min(left, drained.length));
+            int read = setup.skip(left);
             if (read <= 0) {
                 return; // The next epoll event shows whether the byte is late or the client has exited.
             }
@@ -141,7 +138,7 @@ final class ShmServerTransport implements IpcServerTransport {
     @Override
     public int wake() {
         while (unannounced > 0) {
-            int written = setup.write(WAKE_BYTES, 0, Math.min(unannounced, WAKE_CHUNK));
+            int written = setup.writeZeros(unannounced);
             if (written <= 0) {
                 return written == -Errno.EAGAIN ? unannounced : 0; // The hangup reveals a dead peer.
             }

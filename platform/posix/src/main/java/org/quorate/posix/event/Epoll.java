@@ -9,11 +9,13 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.nio.MappedByteBuffer;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.descriptor.DescriptorSyscalls;
 import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
+import org.quorate.posix.memory.NativeBuffers;
 
 /**
  * Waits for file descriptors with epoll. An instance is confined to one thread; another thread can wake it only through
@@ -40,13 +42,13 @@ public final class Epoll implements AutoCloseable {
     private static final MethodHandle EPOLL_CTL =
             Libc.function("epoll_ctl", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS);
     private static final MethodHandle EPOLL_WAIT =
-            Libc.function("epoll_wait", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT);
+            Libc.function("epoll_wait", JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_INT, JAVA_INT);
     // Nanosecond timeouts need glibc 2.35 and Linux 5.11. Without them, timeouts are rounded up to milliseconds.
     private static final boolean HAS_PWAIT2;
     private static final MethodHandle EPOLL_PWAIT2;
 
     static {
-        var found = Libc.optional("epoll_pwait2", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT, ADDRESS, ADDRESS);
+        var found = Libc.optional("epoll_pwait2", JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG);
         HAS_PWAIT2 = found.isPresent();
         EPOLL_PWAIT2 = found.orElse(EPOLL_WAIT);
     }
@@ -63,9 +65,11 @@ public final class Epoll implements AutoCloseable {
 
     private final Arena arena = Arena.ofShared();
     private final ErrnoCapture state = new ErrnoCapture(arena);
-    private final MemorySegment timespec = arena.allocate(16, 8);
+    private final MappedByteBuffer timespec;
+    private final long timespecAddress;
     private final MemorySegment change = arena.allocate(EVENT_BYTES, 8);
-    private final MemorySegment events;
+    private final MappedByteBuffer events;
+    private final long eventsAddress;
     private final int maxEvents;
     private final int fd;
     private boolean nanosecondTimeouts = HAS_PWAIT2;
@@ -79,7 +83,12 @@ public final class Epoll implements AutoCloseable {
      */
     public Epoll(int maxEvents) throws PosixException {
         this.maxEvents = maxEvents;
-        this.events = arena.allocate((long) EVENT_BYTES * maxEvents, 8);
+        MemorySegment eventMemory = arena.allocate((long) EVENT_BYTES * maxEvents, 8);
+        this.events = NativeBuffers.of(eventMemory);
+        this.eventsAddress = eventMemory.address();
+        MemorySegment timespecMemory = arena.allocate(16, 8);
+        this.timespec = NativeBuffers.of(timespecMemory);
+        this.timespecAddress = timespecMemory.address();
         try {
             this.fd = (int) EPOLL_CREATE1.invokeExact(state.segment(), CLOEXEC);
         } catch (Throwable thrown) {
@@ -133,14 +142,14 @@ public final class Epoll implements AutoCloseable {
     }
 
     private int waitNanos(long timeoutNanos) {
-        MemorySegment timeout = MemorySegment.NULL;
+        long timeout = 0;
         if (timeoutNanos > 0) {
-            timespec.set(JAVA_LONG, 0, timeoutNanos / 1_000_000_000L);
-            timespec.set(JAVA_LONG, 8, timeoutNanos % 1_000_000_000L);
-            timeout = timespec;
+            timespec.putLong(0, timeoutNanos / 1_000_000_000L);
+            timespec.putLong(8, timeoutNanos % 1_000_000_000L);
+            timeout = timespecAddress;
         }
         try {
-            return (int) EPOLL_PWAIT2.invokeExact(state.segment(), fd, events, maxEvents, timeout, MemorySegment.NULL);
+            return (int) EPOLL_PWAIT2.invokeExact(state.segment(), fd, eventsAddress, maxEvents, timeout, 0L);
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }
@@ -149,7 +158,7 @@ public final class Epoll implements AutoCloseable {
     private int waitMillis(long timeoutNanos) {
         int millis = timeoutNanos < 0 ? -1 : (int) Math.min(Integer.MAX_VALUE, Math.ceilDiv(timeoutNanos, 1_000_000L));
         try {
-            return (int) EPOLL_WAIT.invokeExact(state.segment(), fd, events, maxEvents, millis);
+            return (int) EPOLL_WAIT.invokeExact(state.segment(), fd, eventsAddress, maxEvents, millis);
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }
@@ -161,19 +170,19 @@ public final class Epoll implements AutoCloseable {
      * @param index from 0 to one less than the result of {@link #await}
      */
     public long data(int index) {
-        return events.get(JAVA_LONG_UNALIGNED, checked(index) + DATA_OFFSET);
+        return events.getLong(checked(index) + DATA_OFFSET);
     }
 
     /** Returns the conditions of a ready descriptor, as a bit set of this class's constants. */
     public int conditions(int index) {
-        return events.get(JAVA_INT_UNALIGNED, checked(index));
+        return events.getInt(checked(index));
     }
 
-    private long checked(int index) {
+    private int checked(int index) {
         if (index < 0 || index >= ready) {
             throw new IndexOutOfBoundsException(index);
         }
-        return (long) index * EVENT_BYTES;
+        return index * EVENT_BYTES;
     }
 
     private void control(String what, int operation, int descriptor, int interest, long data) throws PosixException {

@@ -16,6 +16,9 @@ import java.util.Optional;
  * <p>{@link Linker.Option#critical} is used only for calls that finish in nanoseconds. It saves about 10 ns of thread
  * state transition, but delays every safepoint for the duration of the call, which is too costly for a batch of
  * datagrams.
+ *
+ * <p>Calls that are made for each message pass pointers as {@code long}, because C1 spends several virtual calls on each
+ * segment argument. Such memory is global or shares the arena of the {@link ErrnoCapture}, which the call keeps open.
  */
 public final class Libc {
     static {

@@ -14,8 +14,6 @@ public final class NativeSocketLayouts {
     public static final ValueLayout.OfLong LONG = JAVA_LONG_UNALIGNED;
     public static final ValueLayout.OfShort SHORT = JAVA_SHORT_UNALIGNED;
     public static final ValueLayout.OfShort NET_SHORT = JAVA_SHORT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
-    public static final ValueLayout.OfInt NET_INT = JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
-    public static final ValueLayout.OfLong NET_LONG = JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
     // struct msghdr, and struct mmsghdr which is a msghdr and a length
     public static final int MSG_NAME = 0;

@@ -47,12 +47,21 @@ public final class UnixSocket implements AutoCloseable {
     private static final MethodHandle SEND = Libc.quickOnArrays("send", TRANSFER);
     private static final MethodHandle RECV = Libc.quickOnArrays("recv", TRANSFER);
 
+    private static final MethodHandle SEND_NATIVE =
+            Libc.function("send", JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT);
+    private static final MethodHandle RECV_NATIVE =
+            Libc.function("recv", JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT);
     private static final MethodHandle RECVMSG = Libc.function("recvmsg", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT);
     private static final int SCM_CREDENTIALS = 2;
     private static final int SO_SNDBUF = 7;
     private static final int SO_RCVBUF = 8;
     private static final int CONTROL_BYTES = 64;
     private static final int MSG_PEEK = 2;
+
+    private static final long SCRATCH_BYTES = 4096;
+    private static final long ZEROS = Arena.global().allocate(SCRATCH_BYTES).address();
+    /** Nothing reads this memory, so all threads may receive into it. */
+    private static final long DISCARDED = Arena.global().allocate(SCRATCH_BYTES).address();
 
     private final int fd;
 
@@ -140,6 +149,30 @@ public final class UnixSocket implements AutoCloseable {
      */
     public int write(byte[] buffer, int offset, int length) {
         return transfer(SEND, buffer, offset, length);
+    }
+
+    /** Writes up to {@code count} zeros, and at most 4096, with the result of {@link #write} but at less cost. */
+    public int writeZeros(int count) {
+        ErrnoCapture state = ErrnoCapture.ofThread();
+        try {
+            long result = (long)
+                    SEND_NATIVE.invokeExact(state.segment(), fd, ZEROS, Math.clamp(count, 0, SCRATCH_BYTES), FLAGS);
+            return result >= 0 ? (int) result : -state.errno();
+        } catch (Throwable thrown) {
+            throw Libc.unexpected(thrown);
+        }
+    }
+
+    /** Discards up to {@code count} bytes, and at most 4096, with the result of {@link #read} but at less cost. */
+    public int skip(int count) {
+        ErrnoCapture state = ErrnoCapture.ofThread();
+        try {
+            long result = (long)
+                    RECV_NATIVE.invokeExact(state.segment(), fd, DISCARDED, Math.clamp(count, 0, SCRATCH_BYTES), FLAGS);
+            return result >= 0 ? (int) result : -state.errno();
+        } catch (Throwable thrown) {
+            throw Libc.unexpected(thrown);
+        }
     }
 
     /** Reads like {@link #read}, but does not consume the bytes. */

@@ -1,19 +1,17 @@
 package org.quorate.posix.net;
 
 import static org.quorate.posix.libc.NativeSocketLayouts.AF_INET6;
-import static org.quorate.posix.libc.NativeSocketLayouts.INT;
-import static org.quorate.posix.libc.NativeSocketLayouts.NET_INT;
-import static org.quorate.posix.libc.NativeSocketLayouts.NET_LONG;
 import static org.quorate.posix.libc.NativeSocketLayouts.SA_FAMILY;
-import static org.quorate.posix.libc.NativeSocketLayouts.SHORT;
 import static org.quorate.posix.libc.NativeSocketLayouts.SIN6_ADDRESS;
 import static org.quorate.posix.libc.NativeSocketLayouts.SIN6_SCOPE;
 import static org.quorate.posix.libc.NativeSocketLayouts.SIN_ADDRESS;
 
 import java.lang.foreign.MemorySegment;
+import java.nio.MappedByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.base.wire.Endian;
+import org.quorate.posix.memory.NativeBuffers;
 
 /**
  * Converts the kernel's socket addresses to {@link IpAddress} objects, which it caches in a table of fixed size. A
@@ -30,14 +28,19 @@ final class DecodedAddressCache {
 
     /** Reads the sockaddr_in or sockaddr_in6 at {@code offset}. */
     IpAddress read(MemorySegment sockaddr, long offset) {
-        if (sockaddr.get(SHORT, offset + SA_FAMILY) == AF_INET6) {
+        return read(NativeBuffers.of(sockaddr), Math.toIntExact(offset));
+    }
+
+    /** Reads from a view in the machine's byte order, which is little-endian on both supported architectures. */
+    IpAddress read(MappedByteBuffer sockaddr, int offset) {
+        if (sockaddr.getShort(offset + SA_FAMILY) == AF_INET6) {
             return find(
-                    sockaddr.get(NET_LONG, offset + SIN6_ADDRESS),
-                    sockaddr.get(NET_LONG, offset + SIN6_ADDRESS + 8),
-                    sockaddr.get(INT, offset + SIN6_SCOPE),
+                    Long.reverseBytes(sockaddr.getLong(offset + SIN6_ADDRESS)),
+                    Long.reverseBytes(sockaddr.getLong(offset + SIN6_ADDRESS + 8)),
+                    sockaddr.getInt(offset + SIN6_SCOPE),
                     true);
         }
-        return find(0, sockaddr.get(NET_INT, offset + SIN_ADDRESS) & 0xFFFF_FFFFL, 0, false);
+        return find(0, Integer.reverseBytes(sockaddr.getInt(offset + SIN_ADDRESS)) & 0xFFFF_FFFFL, 0, false);
     }
 
     private IpAddress find(long highBits, long lowBits, int scope, boolean v6) {

@@ -13,6 +13,7 @@ import static org.quorate.posix.libc.NativeSocketLayouts.SIN_BYTES;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.nio.MappedByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.base.wire.Endian;
@@ -73,8 +74,8 @@ public final class UdpAddress {
         return arena.allocateFrom(ValueLayout.JAVA_BYTE, sockaddr);
     }
 
-    void copySockaddrTo(MemorySegment target, long offset) {
-        MemorySegment.copy(sockaddr, 0, target, ValueLayout.JAVA_BYTE, offset, sockaddr.length);
+    void copySockaddrTo(MappedByteBuffer target, int offset) {
+        target.put(offset, sockaddr);
     }
 
     @Override

@@ -1,8 +1,7 @@
 package org.quorate.posix.net;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static org.quorate.posix.libc.NativeSocketLayouts.CMSG_DATA;
 import static org.quorate.posix.libc.NativeSocketLayouts.INT;
 import static org.quorate.posix.libc.NativeSocketLayouts.IOVEC_BYTES;
@@ -18,18 +17,19 @@ import static org.quorate.posix.libc.NativeSocketLayouts.MSG_IOV;
 import static org.quorate.posix.libc.NativeSocketLayouts.MSG_IOVLEN;
 import static org.quorate.posix.libc.NativeSocketLayouts.MSG_NAME;
 import static org.quorate.posix.libc.NativeSocketLayouts.MSG_NAMELEN;
-import static org.quorate.posix.libc.NativeSocketLayouts.NET_SHORT;
 import static org.quorate.posix.libc.NativeSocketLayouts.SA_PORT;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.nio.MappedByteBuffer;
 import org.quorate.base.IpAddress;
 import org.quorate.posix.Errno;
 import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 import org.quorate.posix.libc.NativeSocketLayouts;
 import org.quorate.posix.libc.PageAllocator;
+import org.quorate.posix.memory.NativeBuffers;
 
 /**
  * Receives many datagrams with one system call (recvmmsg). Each slot holds one datagram, or a run of datagrams that the
@@ -38,7 +38,7 @@ import org.quorate.posix.libc.PageAllocator;
  */
 public final class UdpReceiveBatch implements AutoCloseable {
     private static final MethodHandle RECVMMSG =
-            Libc.function("recvmmsg", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT, ADDRESS);
+            Libc.function("recvmmsg", JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_INT, JAVA_INT, JAVA_LONG);
 
     /** The size of a slot, which fits any datagram and any coalesced run. */
     private static final int SLOT_BYTES = 65536;
@@ -51,9 +51,10 @@ public final class UdpReceiveBatch implements AutoCloseable {
     private final DecodedAddressCache sources = new DecodedAddressCache();
     private final byte[] buffer = new byte[SLOT_BYTES];
     private final int slots;
-    private final MemorySegment data;
-    private final MemorySegment headers;
-    private final MemorySegment names;
+    private final MappedByteBuffer data;
+    private final MappedByteBuffer headers;
+    private final long headersAddress;
+    private final MappedByteBuffer names;
     private final MemorySegment controls;
     private boolean full;
 
@@ -67,28 +68,32 @@ public final class UdpReceiveBatch implements AutoCloseable {
             throw new IllegalArgumentException("the number of slots must be in 1..1024, not " + slots);
         }
         this.slots = slots;
-        this.data = PageAllocator.allocate(arena, (long) slots * SLOT_BYTES);
-        this.headers = arena.allocate((long) slots * MMSGHDR_BYTES, 8);
-        this.names = arena.allocate((long) slots * NAME_BYTES, 8);
+        MemorySegment dataMemory = PageAllocator.allocate(arena, (long) slots * SLOT_BYTES);
+        this.data = NativeBuffers.of(dataMemory);
+        MemorySegment headersMemory = arena.allocate((long) slots * MMSGHDR_BYTES, 8);
+        this.headers = NativeBuffers.of(headersMemory);
+        this.headersAddress = headersMemory.address();
+        MemorySegment namesMemory = arena.allocate((long) slots * NAME_BYTES, 8);
+        this.names = NativeBuffers.of(namesMemory);
         this.controls = arena.allocate((long) slots * CONTROL_BYTES, 8);
         MemorySegment vectors = arena.allocate((long) slots * IOVEC_BYTES, 8);
         for (int slot = 0; slot < slots; slot++) {
-            long header = (long) slot * MMSGHDR_BYTES;
+            int header = slot * MMSGHDR_BYTES;
             long vector = (long) slot * IOVEC_BYTES;
-            vectors.set(LONG, vector + IOV_BASE, data.address() + (long) slot * SLOT_BYTES);
+            vectors.set(LONG, vector + IOV_BASE, dataMemory.address() + (long) slot * SLOT_BYTES);
             vectors.set(LONG, vector + IOV_LEN, SLOT_BYTES);
-            headers.set(LONG, header + MSG_NAME, names.address() + (long) slot * NAME_BYTES);
-            headers.set(LONG, header + MSG_IOV, vectors.address() + vector);
-            headers.set(LONG, header + MSG_IOVLEN, 1);
-            headers.set(LONG, header + MSG_CONTROL, controls.address() + (long) slot * CONTROL_BYTES);
+            headers.putLong(header + MSG_NAME, namesMemory.address() + (long) slot * NAME_BYTES);
+            headers.putLong(header + MSG_IOV, vectors.address() + vector);
+            headers.putLong(header + MSG_IOVLEN, 1);
+            headers.putLong(header + MSG_CONTROL, controls.address() + (long) slot * CONTROL_BYTES);
             rearm(header);
         }
     }
 
     /** Resets the length fields, which the kernel overwrites with the lengths that it filled in. */
-    private void rearm(long header) {
-        headers.set(INT, header + MSG_NAMELEN, NAME_BYTES);
-        headers.set(LONG, header + MSG_CONTROLLEN, CONTROL_BYTES);
+    private void rearm(int header) {
+        headers.putInt(header + MSG_NAMELEN, NAME_BYTES);
+        headers.putLong(header + MSG_CONTROLLEN, CONTROL_BYTES);
     }
 
     /**
@@ -101,8 +106,8 @@ public final class UdpReceiveBatch implements AutoCloseable {
     public int receive(UdpSocket socket, DatagramHandler handler) {
         int received;
         try {
-            received = (int) RECVMMSG.invokeExact(
-                    state.segment(), socket.fd(), headers, slots, MSG_DONTWAIT, MemorySegment.NULL);
+            received =
+                    (int) RECVMMSG.invokeExact(state.segment(), socket.fd(), headersAddress, slots, MSG_DONTWAIT, 0L);
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }
@@ -124,14 +129,14 @@ public final class UdpReceiveBatch implements AutoCloseable {
     }
 
     private int deliver(int slot, DatagramHandler handler) {
-        long header = (long) slot * MMSGHDR_BYTES;
-        long name = (long) slot * NAME_BYTES;
-        int length = headers.get(INT, header + MMSG_LEN);
+        int header = slot * MMSGHDR_BYTES;
+        int name = slot * NAME_BYTES;
+        int length = headers.getInt(header + MMSG_LEN);
         int segment = segmentSize(slot, header);
         rearm(header);
         IpAddress source = sources.read(names, name);
-        int port = names.get(NET_SHORT, name + SA_PORT) & 0xFFFF;
-        MemorySegment.copy(data, JAVA_BYTE, (long) slot * SLOT_BYTES, buffer, 0, length);
+        int port = Short.reverseBytes(names.getShort(name + SA_PORT)) & 0xFFFF;
+        data.get(slot * SLOT_BYTES, buffer, 0, length);
         if (segment <= 0 || segment >= length) {
             handler.onDatagram(source, port, buffer, 0, length);
             return 1;
@@ -145,8 +150,8 @@ public final class UdpReceiveBatch implements AutoCloseable {
     }
 
     /** Returns the size of the datagrams in a coalesced run, or 0 for a single datagram. */
-    private int segmentSize(int slot, long header) {
-        long length = headers.get(LONG, header + MSG_CONTROLLEN);
+    private int segmentSize(int slot, int header) {
+        long length = headers.getLong(header + MSG_CONTROLLEN);
         if (length == 0) {
             return 0;
         }

@@ -1,18 +1,14 @@
 package org.quorate.posix.net;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static org.quorate.posix.libc.NativeSocketLayouts.CMSG_DATA;
 import static org.quorate.posix.libc.NativeSocketLayouts.CMSG_LEN;
 import static org.quorate.posix.libc.NativeSocketLayouts.CMSG_LEVEL;
 import static org.quorate.posix.libc.NativeSocketLayouts.CMSG_TYPE;
-import static org.quorate.posix.libc.NativeSocketLayouts.INT;
 import static org.quorate.posix.libc.NativeSocketLayouts.IOVEC_BYTES;
 import static org.quorate.posix.libc.NativeSocketLayouts.IOV_BASE;
 import static org.quorate.posix.libc.NativeSocketLayouts.IOV_LEN;
-import static org.quorate.posix.libc.NativeSocketLayouts.LONG;
 import static org.quorate.posix.libc.NativeSocketLayouts.MMSGHDR_BYTES;
 import static org.quorate.posix.libc.NativeSocketLayouts.MSG_CONTROL;
 import static org.quorate.posix.libc.NativeSocketLayouts.MSG_CONTROLLEN;
@@ -22,11 +18,11 @@ import static org.quorate.posix.libc.NativeSocketLayouts.MSG_IOVLEN;
 import static org.quorate.posix.libc.NativeSocketLayouts.MSG_NAME;
 import static org.quorate.posix.libc.NativeSocketLayouts.MSG_NAMELEN;
 import static org.quorate.posix.libc.NativeSocketLayouts.MSG_NOSIGNAL;
-import static org.quorate.posix.libc.NativeSocketLayouts.SHORT;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.nio.MappedByteBuffer;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +30,7 @@ import org.quorate.posix.Errno;
 import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 import org.quorate.posix.libc.PageAllocator;
+import org.quorate.posix.memory.NativeBuffers;
 
 /**
  * Collects datagrams for one socket and sends them with as few system calls as possible. A run of equally sized
@@ -53,9 +50,9 @@ public final class UdpSendBatch implements AutoCloseable {
     public static final int MAX_SEGMENTS = 64;
 
     private static final MethodHandle SENDMMSG =
-            Libc.function("sendmmsg", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT);
+            Libc.function("sendmmsg", JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_INT, JAVA_INT);
     private static final MethodHandle SENDTO =
-            Libc.function("sendto", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT);
+            Libc.function("sendto", JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_INT);
 
     private static final int FLAGS = MSG_DONTWAIT | MSG_NOSIGNAL;
     private static final int NAME_BYTES = 32;
@@ -76,7 +73,8 @@ public final class UdpSendBatch implements AutoCloseable {
     private final ErrnoCapture state = new ErrnoCapture(arena);
     private final UdpSocket socket;
 
-    private final MemorySegment data;
+    private final MappedByteBuffer data;
+    private final long dataAddress;
     private final int capacityBytes;
     private int dataEnd;
 
@@ -86,10 +84,14 @@ public final class UdpSendBatch implements AutoCloseable {
     private int entries;
 
     private final int maxMessages;
-    private final MemorySegment headers;
-    private final MemorySegment vectors;
-    private final MemorySegment names;
-    private final MemorySegment controls;
+    private final MappedByteBuffer headers;
+    private final long headersAddress;
+    private final MappedByteBuffer vectors;
+    private final long vectorsAddress;
+    private final MappedByteBuffer names;
+    private final long namesAddress;
+    private final MappedByteBuffer controls;
+    private final long controlsAddress;
     /** The destination whose address is stored in each message's name field, where it is left for reuse. */
     private final @Nullable UdpAddress[] messageDestination;
 
@@ -124,11 +126,21 @@ public final class UdpSendBatch implements AutoCloseable {
         this.capacityBytes = capacityBytes;
         this.maxMessages = maxMessages;
         this.maxEntries = maxMessages;
-        this.data = PageAllocator.allocate(arena, capacityBytes);
-        this.headers = PageAllocator.allocate(arena, (long) maxMessages * MMSGHDR_BYTES);
-        this.vectors = PageAllocator.allocate(arena, (long) maxMessages * IOVEC_BYTES);
-        this.names = PageAllocator.allocate(arena, (long) maxMessages * NAME_BYTES);
-        this.controls = PageAllocator.allocate(arena, (long) maxMessages * CONTROL_BYTES);
+        MemorySegment dataMemory = PageAllocator.allocate(arena, capacityBytes);
+        this.data = NativeBuffers.of(dataMemory);
+        this.dataAddress = dataMemory.address();
+        MemorySegment headersMemory = PageAllocator.allocate(arena, (long) maxMessages * MMSGHDR_BYTES);
+        this.headers = NativeBuffers.of(headersMemory);
+        this.headersAddress = headersMemory.address();
+        MemorySegment vectorsMemory = PageAllocator.allocate(arena, (long) maxMessages * IOVEC_BYTES);
+        this.vectors = NativeBuffers.of(vectorsMemory);
+        this.vectorsAddress = vectorsMemory.address();
+        MemorySegment namesMemory = PageAllocator.allocate(arena, (long) maxMessages * NAME_BYTES);
+        this.names = NativeBuffers.of(namesMemory);
+        this.namesAddress = namesMemory.address();
+        MemorySegment controlsMemory = PageAllocator.allocate(arena, (long) maxMessages * CONTROL_BYTES);
+        this.controls = NativeBuffers.of(controlsMemory);
+        this.controlsAddress = controlsMemory.address();
         this.entryDestination = new UdpAddress[maxEntries];
         this.entryEnd = new int[maxEntries];
         this.messageDestination = new UdpAddress[maxMessages];
@@ -162,7 +174,7 @@ public final class UdpSendBatch implements AutoCloseable {
         if (entries == maxEntries || messages + needed > maxMessages || length > capacityBytes - dataEnd) {
             return FULL;
         }
-        MemorySegment.copy(buffer, offset, data, JAVA_BYTE, dataEnd, length);
+        data.put(dataEnd, buffer, offset, length);
         int entry = entries++;
         int rest = length;
         do {
@@ -209,19 +221,19 @@ public final class UdpSendBatch implements AutoCloseable {
 
     private void startMessage(UdpAddress destination, int entry, int length, int segment) {
         int message = messages++;
-        long name = (long) message * NAME_BYTES;
-        long header = (long) message * MMSGHDR_BYTES;
-        long vector = (long) message * IOVEC_BYTES;
+        int name = message * NAME_BYTES;
+        int header = message * MMSGHDR_BYTES;
+        int vector = message * IOVEC_BYTES;
         if (!destination.equals(messageDestination[message])) {
             messageDestination[message] = destination;
             destination.copySockaddrTo(names, name);
+            headers.putLong(header + MSG_NAME, namesAddress + name);
+            headers.putInt(header + MSG_NAMELEN, destination.sockaddrLength());
+            headers.putLong(header + MSG_IOV, vectorsAddress + vector);
+            headers.putLong(header + MSG_IOVLEN, 1);
         }
         messageFirstEntry[message] = entry;
         messageSegment[message] = segment;
-        headers.set(LONG, header + MSG_NAME, names.address() + name);
-        headers.set(INT, header + MSG_NAMELEN, destination.sockaddrLength());
-        headers.set(LONG, header + MSG_IOV, vectors.address() + vector);
-        headers.set(LONG, header + MSG_IOVLEN, 1);
         place(message, dataEnd, length);
     }
 
@@ -234,21 +246,21 @@ public final class UdpSendBatch implements AutoCloseable {
     private void place(int message, int start, int length) {
         messageStart[message] = start;
         messageLength[message] = length;
-        long header = (long) message * MMSGHDR_BYTES;
-        long vector = (long) message * IOVEC_BYTES;
-        vectors.set(LONG, vector + IOV_BASE, data.address() + start);
-        vectors.set(LONG, vector + IOV_LEN, length);
+        int header = message * MMSGHDR_BYTES;
+        int vector = message * IOVEC_BYTES;
+        vectors.putLong(vector + IOV_BASE, dataAddress + start);
+        vectors.putLong(vector + IOV_LEN, length);
         if (length <= messageSegment[message]) {
-            headers.set(LONG, header + MSG_CONTROLLEN, 0);
+            headers.putLong(header + MSG_CONTROLLEN, 0);
             return;
         }
-        long control = (long) message * CONTROL_BYTES;
-        controls.set(LONG, control + CMSG_LEN, SEGMENT_CMSG_BYTES);
-        controls.set(INT, control + CMSG_LEVEL, UdpSocket.SOL_UDP);
-        controls.set(INT, control + CMSG_TYPE, UdpSocket.UDP_SEGMENT);
-        controls.set(SHORT, control + CMSG_DATA, (short) messageSegment[message]);
-        headers.set(LONG, header + MSG_CONTROL, controls.address() + control);
-        headers.set(LONG, header + MSG_CONTROLLEN, CONTROL_BYTES);
+        int control = message * CONTROL_BYTES;
+        controls.putLong(control + CMSG_LEN, SEGMENT_CMSG_BYTES);
+        controls.putInt(control + CMSG_LEVEL, UdpSocket.SOL_UDP);
+        controls.putInt(control + CMSG_TYPE, UdpSocket.UDP_SEGMENT);
+        controls.putShort(control + CMSG_DATA, (short) messageSegment[message]);
+        headers.putLong(header + MSG_CONTROL, controlsAddress + control);
+        headers.putLong(header + MSG_CONTROLLEN, CONTROL_BYTES);
     }
 
     public boolean isEmpty() {
@@ -302,7 +314,7 @@ public final class UdpSendBatch implements AutoCloseable {
         long from = (long) head * MMSGHDR_BYTES;
         try {
             return (int)
-                    SENDMMSG.invokeExact(state.segment(), socket.fd(), headers.asSlice(from), messages - head, FLAGS);
+                    SENDMMSG.invokeExact(state.segment(), socket.fd(), headersAddress + from, messages - head, FLAGS);
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }
@@ -351,11 +363,11 @@ public final class UdpSendBatch implements AutoCloseable {
             return (long) SENDTO.invokeExact(
                     state.segment(),
                     socket.fd(),
-                    data.asSlice(start, length),
+                    dataAddress + start,
                     (long) length,
                     FLAGS,
-                    names.asSlice((long) message * NAME_BYTES, NAME_BYTES),
-                    headers.get(INT, (long) message * MMSGHDR_BYTES + MSG_NAMELEN));
+                    namesAddress + (long) message * NAME_BYTES,
+                    headers.getInt(message * MMSGHDR_BYTES + MSG_NAMELEN));
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }

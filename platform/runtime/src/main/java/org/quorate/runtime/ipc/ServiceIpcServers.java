@@ -49,6 +49,9 @@ public final class ServiceIpcServers
 
     private final IpcSessionContext access;
     private final LongSupplier connectionChanges = this::connectionChanges;
+    /** The values of {@link #servers}, which the loop visits twice for each token. */
+    private IpcServer[] listening = {};
+
     private boolean ready;
 
     /**
@@ -98,6 +101,7 @@ public final class ServiceIpcServers
                 plain.events());
         try {
             servers.put(service, IpcServer.listen(settings, new Endpoint(service), descriptorPoller, eventMemory, log));
+            listening = servers.values().toArray(IpcServer[]::new);
             log.log(LogSubsystem.QB, Level.INFO, "server name: %s", service.shortName());
         } catch (PosixException e) {
             log.log(
@@ -112,6 +116,7 @@ public final class ServiceIpcServers
     @Override
     public void onServiceUnloading(ServiceId service) {
         IpcServer server = servers.remove(service);
+        listening = servers.values().toArray(IpcServer[]::new);
         if (server != null) {
             log.log(LogSubsystem.QB, Level.INFO, "withdrawing server sockets");
             access.insideInput(server::close);
@@ -129,8 +134,12 @@ public final class ServiceIpcServers
     @Override
     public void afterInputs(long nowNanos) {
         access.watch().poll(nowNanos, connectionChanges);
-        for (IpcServer server : servers.values()) {
-            server.updateRate();
+        // No service has a lower rate than cpg, so one query usually answers for all.
+        boolean allFast = access.rate(ServiceId.CPG) == RequestRate.FAST;
+        for (IpcServer server : listening) {
+            if (!allFast || server.rate() != RequestRate.FAST) {
+                server.updateRate();
+            }
             server.flush(nowNanos);
         }
     }
@@ -147,7 +156,7 @@ public final class ServiceIpcServers
     /** Returns a counter that increases whenever a client connects or disconnects. */
     private long connectionChanges() {
         long changes = 0;
-        for (IpcServer server : servers.values()) {
+        for (IpcServer server : listening) {
             changes += server.active() + 2 * server.closed();
         }
         return changes;
@@ -156,7 +165,7 @@ public final class ServiceIpcServers
     @Override
     public long nextDeadlineNanos() {
         long deadline = access.watch().nextDeadlineNanos();
-        for (IpcServer server : servers.values()) {
+        for (IpcServer server : listening) {
             deadline = Math.min(deadline, server.nextDeadlineNanos());
         }
         return deadline;
@@ -166,6 +175,7 @@ public final class ServiceIpcServers
     public void close() {
         List.copyOf(servers.values()).forEach(IpcServer::close);
         servers.clear();
+        listening = new IpcServer[0];
     }
 
     /** Connects one service to its IPC server. */

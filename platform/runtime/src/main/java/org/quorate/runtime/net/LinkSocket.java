@@ -8,6 +8,7 @@ import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.event.Epoll;
 import org.quorate.posix.net.DatagramHandler;
+import org.quorate.posix.net.SendErrorHandler;
 import org.quorate.posix.net.SocketError;
 import org.quorate.posix.net.SocketErrorQueue;
 import org.quorate.posix.net.UdpAddress;
@@ -54,6 +55,8 @@ final class LinkSocket implements AutoCloseable {
     private final LinkErrorQueue errors;
     private final SocketErrorQueue errorQueue;
     private final InterfaceBackoff backoff;
+    private final UdpSocket[] receivers;
+    private final SendErrorHandler onSendError = this::sendFailed;
     private PeerAddresses peers;
     private int collectedBytes;
     private boolean waitsForRoom;
@@ -78,6 +81,7 @@ final class LinkSocket implements AutoCloseable {
         this.slot = slot;
         this.sockets = sockets;
         this.sender = sockets.sender();
+        this.receivers = sockets.receivers().toArray(UdpSocket[]::new);
         this.peers = peers;
         this.epoll = epoll;
         this.errorQueue = errorQueue;
@@ -85,7 +89,7 @@ final class LinkSocket implements AutoCloseable {
         this.backoff = backoff;
         this.batch = new UdpSendBatch(sender, SEND_BYTES, SEND_MESSAGES);
         epoll.add(sender.fd(), Epoll.IN, slot);
-        for (UdpSocket receiver : sockets.receivers()) {
+        for (UdpSocket receiver : receivers) {
             if (receiver != sender) {
                 epoll.add(receiver.fd(), Epoll.IN, slot);
             }
@@ -159,7 +163,7 @@ final class LinkSocket implements AutoCloseable {
         if (batch.isEmpty() || backoff.isPaused()) {
             return;
         }
-        int errno = batch.flush(this::sendFailed);
+        int errno = batch.flush(onSendError);
         boolean blocked = errno == Errno.EAGAIN;
         if (errno != 0 && !blocked) {
             backoff.pause();
@@ -182,7 +186,7 @@ final class LinkSocket implements AutoCloseable {
         if ((conditions & Epoll.OUT) != 0) {
             flush();
         }
-        for (UdpSocket receiver : sockets.receivers()) {
+        for (UdpSocket receiver : receivers) {
             receive(receiver, receiveBatch, handler);
         }
         if (sockets.group() != null) {

@@ -21,6 +21,7 @@ import org.quorate.knet.SendError;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.event.Epoll;
 import org.quorate.posix.net.CappedSocketBuffer;
+import org.quorate.posix.net.DatagramHandler;
 import org.quorate.posix.net.SocketErrorQueue;
 import org.quorate.posix.net.UdpAddress;
 import org.quorate.posix.net.UdpReceiveBatch;
@@ -46,8 +47,14 @@ public final class LinkSockets implements AutoCloseable {
     private final UdpReceiveBatch receiveBatch = new UdpReceiveBatch(RECEIVE_SLOTS);
     private final SocketErrorQueue errorQueue = new SocketErrorQueue();
     private final LinkErrorQueue errors = new LinkErrorQueue();
-    private Set<Integer> blockedHosts = Set.of();
+    /** The ids in ascending order. */
+    private int[] blockedHosts = {};
+
     private int socketsEver;
+
+    private final DatagramHandler onDatagram = this::deliver;
+    private int receivingLink;
+
     /** The bindings for which a socket could not be opened. Each failure is logged once. */
     private final Set<Binding> closedPlaces = new HashSet<>();
     /**
@@ -231,7 +238,7 @@ public final class LinkSockets implements AutoCloseable {
 
     public void send(int link, int hostId, byte[] buffer, int offset, int length, int segmentSize)
             throws PosixException {
-        if (!blockedHosts.isEmpty() && blockedHosts.contains(hostId)) {
+        if (blockedHosts.length > 0 && Arrays.binarySearch(blockedHosts, hostId) >= 0) {
             return;
         }
         boolean open = false;
@@ -309,26 +316,28 @@ public final class LinkSockets implements AutoCloseable {
     public void onReady(int slot, int conditions) throws PosixException {
         for (LinkSocket socket : sockets) {
             if (socket.slot() == slot) {
-                int link = socket.link();
-                socket.onReady(conditions, receiveBatch, (source, port, buffer, offset, length) -> {
-                    if (!isBlocked(link, source)) {
-                        events.onDatagram(link, source, port, buffer, offset, length);
-                    }
-                });
+                receivingLink = socket.link();
+                socket.onReady(conditions, receiveBatch, onDatagram);
                 return;
             }
         }
     }
 
+    private void deliver(IpAddress source, int port, byte[] buffer, int offset, int length) {
+        if (!isBlocked(receivingLink, source)) {
+            events.onDatagram(receivingLink, source, port, buffer, offset, length);
+        }
+    }
+
     /** Drops the datagrams from and to exactly these hosts, to simulate a partition in tests. */
     public void block(int[] hostIds) {
-        blockedHosts = Arrays.stream(hostIds).boxed().collect(Collectors.toUnmodifiableSet());
+        blockedHosts = Arrays.stream(hostIds).sorted().toArray();
     }
 
     private boolean isBlocked(int link, IpAddress source) {
-        if (!blockedHosts.isEmpty()) {
+        if (blockedHosts.length > 0) {
             for (LinkSocket socket : sockets) {
-                if (socket.link() == link && blockedHosts.contains(socket.hostAt(source))) {
+                if (socket.link() == link && Arrays.binarySearch(blockedHosts, socket.hostAt(source)) >= 0) {
                     return true;
                 }
             }
