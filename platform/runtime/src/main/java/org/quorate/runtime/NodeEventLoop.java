@@ -62,7 +62,7 @@ public final class NodeEventLoop implements LinkSocketListener {
         }
         long end = clock.nanos() + LAST_FLUSH_NANOS;
         while (sockets.isSending() && clock.nanos() < end) {
-            dispatch(epoll.await(10 * NANOS_PER_MS));
+            dispatch(epoll.await(10 * NANOS_PER_MS), clock.nanos());
             sockets.advanceTo(clock.nanos());
             sockets.flush();
         }
@@ -70,14 +70,16 @@ public final class NodeEventLoop implements LinkSocketListener {
 
     private void turn() throws PosixException {
         int ready = epoll.await(untilNanos(nextDeadlineNanos(), clock.nanos()));
-        watch.check(clock.nanos(), node);
-        sockets.retry(clock.nanos());
-        sockets.advanceTo(clock.nanos());
-        dispatch(ready);
+        long wokeNanos = clock.nanos();
+        watch.check(wokeNanos, node);
+        sockets.retry(wokeNanos);
+        sockets.advanceTo(wokeNanos);
+        dispatch(ready, wokeNanos);
         node.onTimers(clock.nanos());
         sockets.flush();
+        long sentNanos = clock.nanos();
         for (EventLoopHook part : parts) {
-            part.afterInputs(clock.nanos());
+            part.afterInputs(sentNanos);
         }
         sockets.flush();
     }
@@ -99,21 +101,40 @@ public final class NodeEventLoop implements LinkSocketListener {
         return deadline;
     }
 
-    private void dispatch(int ready) throws PosixException {
-        boolean ofOthers = false;
+    private void dispatch(int ready, long nowNanos) throws PosixException {
+        int others = 0;
         for (int i = 0; i < ready; i++) {
-            long data = epoll.data(i);
-            if (EpollDescriptorPoller.owns(data)) {
-                ofOthers = true;
-            } else {
-                sockets.onReady((int) data, epoll.conditions(i));
-            }
+            others += EpollDescriptorPoller.owns(epoll.data(i)) ? 1 : 0;
         }
-        if (ofOthers) {
-            // The token is forwarded before any client is served.
+        if (others == 0) {
+            dispatchLinks(ready);
+        } else if (servesClientFirst(others, node.nextDeadlineNanos(), nowNanos)) {
+            dispatchOthers(ready);
+            dispatchLinks(ready);
+        } else {
+            dispatchLinks(ready);
             sockets.flush();
             node.onTimers(clock.nanos());
             dispatchOthers(ready);
+        }
+    }
+
+    /**
+     * Returns whether requests are read before the datagrams that are ready with them, so that a message need not wait a
+     * rotation for the token that is already here. To the node, those datagrams merely arrive a little later. The token
+     * does not wait for several clients. And if a timer is due, the node may have been stalled, and must catch up before it
+     * answers anyone.
+     */
+    static boolean servesClientFirst(int readyClients, long timerDeadlineNanos, long nowNanos) {
+        return readyClients == 1 && nowNanos < timerDeadlineNanos;
+    }
+
+    private void dispatchLinks(int ready) throws PosixException {
+        for (int i = 0; i < ready; i++) {
+            long data = epoll.data(i);
+            if (!EpollDescriptorPoller.owns(data)) {
+                sockets.onReady((int) data, epoll.conditions(i));
+            }
         }
     }
 

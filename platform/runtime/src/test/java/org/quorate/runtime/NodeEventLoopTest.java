@@ -13,4 +13,17 @@ class NodeEventLoopTest {
         assertThat(NodeEventLoop.untilNanos(7, 5)).isEqualTo(2);
         assertThat(NodeEventLoop.untilNanos(Long.MAX_VALUE, 5)).isPositive();
     }
+
+    @Test
+    void theTokenWaitsForOneClientOnly() {
+        assertThat(NodeEventLoop.servesClientFirst(1, 6, 5)).isTrue();
+        assertThat(NodeEventLoop.servesClientFirst(2, 6, 5)).isFalse();
+    }
+
+    /** After a stall, the node's membership may be outdated until it has handled its datagrams and timers. */
+    @Test
+    void noClientIsAnsweredWhileATimerIsDue() {
+        assertThat(NodeEventLoop.servesClientFirst(1, 5, 5)).isFalse();
+        assertThat(NodeEventLoop.servesClientFirst(1, Long.MIN_VALUE, 5)).isFalse();
+    }
 }
