@@ -45,6 +45,24 @@ final class SimulateCommandTest {
     }
 
     @Test
+    void countsTheTimeInWhichAQuorateRingStoodStill() throws IOException {
+        String scenario = file("pause.scn", "at 10s pause 3\nat 12s resume 3\nduration 15s\n");
+
+        assertThat(Main.execute("simulate", "--scenario", scenario)).isEqualTo(ExitCode.OK);
+        assertThat(output()).contains("Nobody could write for 2.", "from 10.000 to 12.000, 2.0 s");
+        assertThat(Main.execute("simulate", "--scenario", scenario, "--json")).isEqualTo(ExitCode.OK);
+        assertThat(output()).contains("{\"from\":10.0,\"to\":12.0}");
+    }
+
+    @Test
+    void aFailedCheckEndsTheRun() throws IOException {
+        String scenario = file("check.scn", "at 5s check not quorate 1\n");
+
+        assertThat(Main.execute("simulate", "--scenario", scenario)).isEqualTo(ExitCode.ERROR);
+        assertThat(output()).contains("A check in the script failed");
+    }
+
+    @Test
     void showsWhereTheServicesOfADeadNodeGo() throws IOException {
         String scenario = file("plug.scn", "at 70s kill 3\n");
 

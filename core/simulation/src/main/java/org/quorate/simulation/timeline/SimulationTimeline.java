@@ -13,15 +13,24 @@ import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.scenario.ScenarioAction;
 import org.quorate.simulation.scenario.ScenarioRun;
 import org.quorate.simulation.scenario.ScenarioStep;
+import org.quorate.totem.ConfigurationChange;
 
 /** Records the events of a run that matter to an operator: actions, membership changes and quorum changes. */
 public final class SimulationTimeline implements ScenarioRun.StepListener {
+    /** The resolution of the outages. */
+    private static final long SAMPLE_NANOS = 10_000_000;
+
     private final Map<Integer, String> names;
+    private final RingProgress rings = new RingProgress();
+    private final List<Outage> outages = new ArrayList<>();
     private final SortedMap<Integer, List<NodeTimelineState>> states = new TreeMap<>();
     private final List<Entry> entries = new ArrayList<>();
     private final SortedMap<Long, Integer> deliveriesPerSecond = new TreeMap<>();
     private @Nullable SimulatedCluster cluster;
     private long endNanos;
+
+    /** When the current outage began, or -1 if there is none. */
+    private long outageFromNanos;
 
     /**
      * One line of the timeline.
@@ -55,6 +64,35 @@ public final class SimulationTimeline implements ScenarioRun.StepListener {
                     node.nodeId(),
                     new ArrayList<>(List.of(new NodeTimelineState(0, NodeTimelineState.Kind.DOWN, List.of()))));
         }
+        sampleOutage(started);
+    }
+
+    private void sampleOutage(SimulatedCluster running) {
+        if (rings.canAnyNodeWrite()) {
+            endOutage();
+        } else if (outageFromNanos < 0) {
+            outageFromNanos = now();
+        }
+        running.schedule(now() + SAMPLE_NANOS, () -> sampleOutage(running));
+    }
+
+    private void endOutage() {
+        if (outageFromNanos >= 0) {
+            outages.add(new Outage(outageFromNanos, now()));
+            outageFromNanos = -1;
+        }
+    }
+
+    @Override
+    public void onRingConfiguration(SimulatedNode node, ConfigurationChange change) {
+        if (change.kind() == ConfigurationChange.Kind.REGULAR) {
+            rings.onInstalled(node, change);
+        }
+    }
+
+    @Override
+    public void onRingPacketSent(SimulatedNode node, byte[] packet, int offset, int length) {
+        rings.onPacketSent(node, packet, offset, length);
     }
 
     private long now() {
@@ -103,6 +141,7 @@ public final class SimulationTimeline implements ScenarioRun.StepListener {
 
     @Override
     public void onGone(SimulatedNode node) {
+        rings.onGone(node);
         enter(node.nodeId(), NodeTimelineState.Kind.DOWN, List.of());
     }
 
@@ -154,6 +193,7 @@ public final class SimulationTimeline implements ScenarioRun.StepListener {
     /** Marks the end of the run. */
     public void end() {
         endNanos = now();
+        endOutage();
     }
 
     // ---- results
@@ -210,7 +250,7 @@ public final class SimulationTimeline implements ScenarioRun.StepListener {
         return total;
     }
 
-    /** A period in which no node was quorate, so that no node could write. */
+    /** A period in which no node could write, because each ring lacked quorum or stood still. */
     public record Outage(long fromNanos, long toNanos) {
         public long nanos() {
             return toNanos - fromNanos;
@@ -218,24 +258,7 @@ public final class SimulationTimeline implements ScenarioRun.StepListener {
     }
 
     public List<Outage> outages() {
-        TreeMap<Long, Boolean> changes = new TreeMap<>();
-        states.values().forEach(all -> all.forEach(state -> changes.put(state.fromNanos(), true)));
-        List<Outage> outages = new ArrayList<>();
-        long from = -1;
-        for (long at : changes.keySet()) {
-            boolean isQuorate =
-                    nodeIds().stream().anyMatch(id -> stateAt(id, at).kind() == NodeTimelineState.Kind.QUORATE);
-            if (!isQuorate && from < 0) {
-                from = at;
-            } else if (isQuorate && from >= 0) {
-                outages.add(new Outage(from, at));
-                from = -1;
-            }
-        }
-        if (from >= 0) {
-            outages.add(new Outage(from, endNanos));
-        }
-        return outages;
+        return Collections.unmodifiableList(outages);
     }
 
     public static String numbers(List<Integer> ids) {

@@ -30,7 +30,7 @@ final class HaScripts {
         return run(parseAsItIs(script));
     }
 
-    private static Scenario parseAsItIs(String script) {
+    static Scenario parseAsItIs(String script) {
         try {
             return ScenarioParser.parse("traffic none\n" + script);
         } catch (ScenarioSyntaxException wrong) {
@@ -44,7 +44,10 @@ final class HaScripts {
     }
 
     private static HaSimulation run(Scenario scenario) {
-        ScenarioRun run = new ScenarioRun(scenario, new VirtualCoroutineThreads());
+        return run(new ScenarioRun(scenario, new VirtualCoroutineThreads()));
+    }
+
+    static HaSimulation run(ScenarioRun run) {
         onVirtualThread(run::run);
         return run.ha().orElseThrow();
     }

@@ -132,16 +132,17 @@ public final class SimulateCommand implements Callable<Integer> {
         if (operator != null && operator.hasQuorumDevice() && !QdeviceSimulation.areConfiguredIn(run.cluster())) {
             System.err.println("quorate: the quorum device in " + config + " is not simulated: it never votes");
         }
+        new SimulationProgress(run.cluster(), planned.durationNanos(), System::nanoTime, System.err::println).start();
         long fingerprint = 0;
         String violation = "";
         boolean isDemand = false;
         String comparison = "";
         try {
             if (differential) {
-                comparison = compare(planned, source, run);
+                comparison = VirtualCoroutineThreads.drive(() -> compare(planned, source, run));
                 fingerprint = run.cluster().fingerprint();
             } else {
-                fingerprint = run.run();
+                fingerprint = VirtualCoroutineThreads.drive(run::run);
             }
         } catch (ScenarioCheckFailure failed) {
             violation = String.valueOf(failed.getMessage());

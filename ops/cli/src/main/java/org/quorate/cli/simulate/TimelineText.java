@@ -34,7 +34,7 @@ public final class TimelineText {
         return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
     }
 
-    /** Renders the events, the partitions over time, the time without quorum, and the message counts. */
+    /** Renders the events, the partitions over time, the outages, and the message counts. */
     public String render(OrderHistory traffic) {
         StringBuilder text = new StringBuilder();
         story(text);
