@@ -1,8 +1,8 @@
 package org.quorate.ha.lease;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -86,24 +86,29 @@ final class LeaseGrantor {
     /** Returns for how long each of the other nodes has been without a lease from this guard. */
     SortedMap<Integer, Long> expired(Roster roster, int self, long now) {
         SortedMap<Integer, Long> expired = new TreeMap<>();
-        ends(roster, self).forEach((node, end) -> {
-            if (now > end && roster.has(node)) {
-                expired.put(node, now - end);
+        for (Roster.Member member : roster.members()) {
+            int node = member.id();
+            if (node != self && now > endOf(node)) {
+                expired.put(node, now - endOf(node));
             }
-        });
+        }
         return expired;
     }
 
     /** Returns from when on each of the other nodes, also a former member, counts as being without a lease from this guard. */
     SortedMap<Integer, Long> ends(Roster roster, int self) {
-        Set<Integer> nodes = new TreeSet<>(grants.keySet());
-        roster.members().stream()
-                .map(Roster.Member::id)
-                .filter(id -> id != self)
-                .forEach(nodes::add);
         SortedMap<Integer, Long> ends = new TreeMap<>();
-        nodes.forEach(node -> ends.put(node, Math.max(quietUntil, of(node).until)));
+        List.copyOf(grants.keySet()).forEach(node -> ends.put(node, endOf(node)));
+        for (Roster.Member member : roster.members()) {
+            if (member.id() != self) {
+                ends.computeIfAbsent(member.id(), this::endOf);
+            }
+        }
         return ends;
+    }
+
+    private long endOf(int node) {
+        return Math.max(quietUntil, of(node).until);
     }
 
     /** Returns the nodes that have asked this process for a lease that still lasts. */

@@ -2,11 +2,11 @@ package org.quorate.ha.lease;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Works out until when this node has a lease. */
 final class LeaseHolder {
@@ -94,16 +94,24 @@ final class LeaseHolder {
 
     /** Returns until when a blocking set has granted the lease. */
     long grantedUntil(Roster roster, int self) {
-        List<Integer> grantors = new ArrayList<>(List.of(self));
-        if (roster.isBlocking(grantors)) {
+        // This runs for each heartbeat. The grants for one request end together, so the map has few entries.
+        SortedMap<Long, Long> votesByEnd = new TreeMap<>(Comparator.reverseOrder());
+        long votes = 0;
+        for (Roster.Member member : roster.members()) {
+            Long end = grantedUntil.get(member.id());
+            if (member.id() == self) {
+                votes += member.votes();
+            } else if (end != null) {
+                votesByEnd.merge(end, member.votes(), Long::sum);
+            }
+        }
+        if (roster.areBlocking(votes)) {
             return Long.MAX_VALUE;
         }
-        List<Map.Entry<Integer, Long>> grants = new ArrayList<>(grantedUntil.entrySet());
-        grants.sort(Map.Entry.comparingByValue(Comparator.reverseOrder()));
-        for (Map.Entry<Integer, Long> grant : grants) {
-            grantors.add(grant.getKey());
-            if (roster.isBlocking(grantors)) {
-                return Math.max(inheritedUntil, grant.getValue());
+        for (Map.Entry<Long, Long> grants : votesByEnd.entrySet()) {
+            votes += grants.getValue();
+            if (roster.areBlocking(votes)) {
+                return Math.max(inheritedUntil, grants.getKey());
             }
         }
         return inheritedUntil;

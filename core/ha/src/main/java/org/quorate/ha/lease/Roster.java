@@ -50,7 +50,12 @@ public record Roster(List<Member> members, long deviceVotes, long stallMillis) {
     }
 
     public boolean has(int id) {
-        return members.stream().anyMatch(member -> member.id() == id);
+        for (Member member : members) {
+            if (member.id() == id) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns a text that is the same for two rosters exactly if they have the same majorities. */
@@ -102,7 +107,11 @@ public record Roster(List<Member> members, long deviceVotes, long stallMillis) {
 
     /** Returns whether every majority has one of these nodes, so that nobody can take over from them. */
     public boolean isBlocking(Collection<Integer> ids) {
-        return 2 * votesOf(ids) >= total();
+        return areBlocking(votesOf(ids));
+    }
+
+    boolean areBlocking(long votes) {
+        return 2 * votes >= total();
     }
 
     /** Returns whether the nodes other than these have a majority, without the QDevice. */
