@@ -1,10 +1,10 @@
 package org.quorate.clusterfs.commit;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,11 +27,21 @@ final class CommitLogCodec {
 
     /** Collects the bytes of one message or record. */
     static final class Writer {
-        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        private final byte[] number = new byte[Long.BYTES];
+        private byte[] bytes = new byte[64];
+        private int length;
+
+        /** Makes room for this many more bytes, and returns their offset. */
+        private int extend(int count) {
+            if (count > bytes.length - length) {
+                bytes = Arrays.copyOf(bytes, Math.max(2 * length, length + count));
+            }
+            length += count;
+            return length - count;
+        }
 
         Writer u8(int value) {
-            bytes.write(value);
+            int at = extend(1);
+            bytes[at] = (byte) value;
             return this;
         }
 
@@ -41,14 +51,14 @@ final class CommitLogCodec {
         }
 
         Writer u32(int value) {
-            Endian.LITTLE.putInt(number, 0, value);
-            bytes.write(number, 0, Integer.BYTES);
+            int at = extend(Integer.BYTES);
+            Endian.LITTLE.putInt(bytes, at, value);
             return this;
         }
 
         Writer u64(long value) {
-            Endian.LITTLE.putLong(number, 0, value);
-            bytes.write(number, 0, Long.BYTES);
+            int at = extend(Long.BYTES);
+            Endian.LITTLE.putLong(bytes, at, value);
             return this;
         }
 
@@ -61,7 +71,8 @@ final class CommitLogCodec {
             u32(proposedChange.sender().nodeId())
                     .u32(proposedChange.sender().pid())
                     .u32(message.length);
-            bytes.writeBytes(message);
+            int at = extend(message.length);
+            System.arraycopy(message, 0, bytes, at, message.length);
             return this;
         }
 
@@ -117,7 +128,7 @@ final class CommitLogCodec {
         }
 
         byte[] toBytes() {
-            return bytes.toByteArray();
+            return Arrays.copyOf(bytes, length);
         }
     }
 

@@ -13,6 +13,17 @@ public record CpgProcessId(int nodeId, int pid) implements Comparable<CpgProcess
         return byNode != 0 ? byNode : Integer.compareUnsigned(pid, other.pid);
     }
 
+    /** A record's generated methods go through method handles, which are slow with the quick compiler that pmxcfs uses. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof CpgProcessId that && nodeId == that.nodeId && pid == that.pid;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * nodeId + pid;
+    }
+
     /** Returns the form used in log lines, for example {@code 1/3504}. */
     @Override
     public String toString() {

@@ -4,14 +4,24 @@ import java.util.function.Function;
 
 /** The result of decoding bytes: either a value or the reason to log. */
 public sealed interface Decoded<T> {
-    record Value<T>(T value) implements Decoded<T> {}
+    record Value<T>(T value) implements Decoded<T> {
+        @Override
+        public T orThrow() {
+            return value;
+        }
+    }
 
     /**
      * The bytes are invalid.
      *
      * @param reason the text to log, which is that of pmxcfs where pmxcfs has one
      */
-    record Malformed<T>(String reason) implements Decoded<T> {}
+    record Malformed<T>(String reason) implements Decoded<T> {
+        @Override
+        public T orThrow() {
+            throw new IllegalArgumentException(reason);
+        }
+    }
 
     static <T> Decoded<T> of(T value) {
         return new Value<>(value);
@@ -26,12 +36,7 @@ public sealed interface Decoded<T> {
      *
      * @throws IllegalArgumentException with the reason, if the bytes were malformed
      */
-    default T orThrow() {
-        return switch (this) {
-            case Value<T> decoded -> decoded.value();
-            case Malformed<T> malformed -> throw new IllegalArgumentException(malformed.reason());
-        };
-    }
+    T orThrow();
 
     /** Applies a function to the value, if there is one. */
     default <R> Decoded<R> map(Function<T, R> function) {

@@ -21,6 +21,21 @@ public record SyncEpoch(int number, int time, CpgProcessId maker) {
                 new CpgProcessId(Endian.LITTLE.getInt(buffer, offset + 8), Endian.LITTLE.getInt(buffer, offset + 12)));
     }
 
+    /** See {@link CpgProcessId#equals}. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof SyncEpoch that
+                && number == that.number
+                && time == that.time
+                && maker.equals(that.maker);
+    }
+
+    /** All members derive the ID of a fork from this value, so it must not change. */
+    @Override
+    public int hashCode() {
+        return 31 * (31 * number + time) + maker.hashCode();
+    }
+
     void putAt(byte[] buffer, int offset) {
         Endian.LITTLE.putInt(buffer, offset, number);
         Endian.LITTLE.putInt(buffer, offset + 4, time);

@@ -227,12 +227,8 @@ final class ChangeCommitter {
         }
     }
 
-    void holdAcks() {
-        areAcksHeld = true;
-    }
-
-    void releaseAcks() {
-        areAcksHeld = false;
+    void holdAcks(boolean areHeld) {
+        areAcksHeld = areHeld;
     }
 
     /** Sends an acknowledgement if the others may need one. */

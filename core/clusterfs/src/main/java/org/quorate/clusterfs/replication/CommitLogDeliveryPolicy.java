@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
@@ -272,10 +271,11 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
                     acknowledged(List.of(new SharedAck(ack, List.of(sender))));
                 }
             }
-            case DcdbExtensionMessage.ACK_BUNDLE -> withBundle(sender, message, this::acknowledged);
+            case DcdbExtensionMessage.ACK_BUNDLE -> acknowledged(bundle(sender, message));
             case DcdbExtensionMessage.ACK_PREVIEW -> {
-                if (phase == Phase.TERM) {
-                    withBundle(sender, message, acks -> store(() -> committer.previewed(acks)));
+                List<SharedAck> acks = bundle(sender, message);
+                if (!acks.isEmpty() && phase == Phase.TERM) {
+                    store(() -> committer.previewed(acks));
                 }
             }
             case DcdbExtensionMessage.PROBE -> {
@@ -301,6 +301,9 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     }
 
     private void acknowledged(List<SharedAck> acks) {
+        if (acks.isEmpty()) {
+            return;
+        }
         if (phase == Phase.TERM) {
             store(() -> committer.acknowledged(acks));
         } else if (phase == Phase.MIXED) {
@@ -318,11 +321,10 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         }
     }
 
-    private void withBundle(CpgProcessId sender, DcdbExtensionMessage message, Consumer<List<SharedAck>> handler) {
+    /** Returns the acknowledgements of the current exchange in a bundle. */
+    private List<SharedAck> bundle(CpgProcessId sender, DcdbExtensionMessage message) {
         List<SharedAck> acks = decoded(sender, SharedAck.decodeBundle(message.body(), machine.epoch()));
-        if (acks != null && !acks.isEmpty()) {
-            handler.accept(acks);
-        }
+        return acks == null ? List.of() : acks;
     }
 
     private void withPosition(CpgProcessId sender, DcdbExtensionMessage message, LongConsumer handler) {
@@ -333,14 +335,12 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     }
 
     private <T> @Nullable T decoded(CpgProcessId sender, Decoded<T> result) {
-        return switch (result) {
-            case Decoded.Value<T>(T value) -> value;
-            case Decoded.Malformed<T>(String reason) -> {
-                machine.log(Level.CRIT, "message from " + sender + ": " + reason);
-                machine.leave();
-                yield null;
-            }
-        };
+        if (result instanceof Decoded.Malformed<T>(String reason)) {
+            machine.log(Level.CRIT, "message from " + sender + ": " + reason);
+            machine.leave();
+            return null;
+        }
+        return result.orThrow();
     }
 
     @Override
@@ -515,13 +515,12 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     }
 
     @Override
-    public void beginBatch() {
-        committer.holdAcks();
+    public void setMoreInBatch(boolean isMore) {
+        committer.holdAcks(isMore);
     }
 
     @Override
     public void endBatch() {
-        committer.releaseAcks();
         if (phase == Phase.TERM && !machine.mode().isOut()) {
             committer.acknowledge();
         }

@@ -74,8 +74,8 @@ interface DeliveryPolicy {
     /** Handles a message in the group's order while this member is synced. */
     void deliver(SyncMessageQueue.Held message);
 
-    /** Announces that the messages up to {@link #endBatch} have arrived together. */
-    default void beginBatch() {}
+    /** Announces whether the next message has arrived together with later ones. {@link #endBatch} follows the last of them. */
+    default void setMoreInBatch(boolean isMore) {}
 
     default void endBatch() {}
 

@@ -69,7 +69,12 @@ final class GroupMemberTable {
     }
 
     boolean areAllSynced() {
-        return members.values().stream().allMatch(member -> member.synced);
+        for (Member member : members.values()) {
+            if (!member.synced) {
+                return false;
+            }
+        }
+        return true;
     }
 
     void dropStates() {

@@ -264,10 +264,16 @@ public final class GroupReplicator {
         }
     }
 
-    /** Handles several messages that were delivered at once. Their changes are acknowledged after the last one. */
+    /**
+     * Handles several messages that were delivered at once. Their changes are acknowledged with the last one, before what that message
+     * commits is applied.
+     */
     public void deliver(List<DeliveredMessage> batch, ClockReading time) {
-        machine.policy().beginBatch();
-        batch.forEach(each -> deliver(each.sender(), each.message(), time));
+        int left = batch.size();
+        for (DeliveredMessage each : batch) {
+            machine.policy().setMoreInBatch(--left > 0);
+            deliver(each.sender(), each.message(), time);
+        }
         machine.policy().endBatch();
         leaveIfOut();
     }

@@ -285,20 +285,18 @@ final class ReplicationStateMachine {
                 return;
             }
         }
-        switch (PmxcfsMessage.decode(bytes)) {
-            case Decoded.Malformed<PmxcfsMessage>(String reason) -> {
-                log(Level.CRIT, reason);
-                leave();
-            }
-            case Decoded.Value<PmxcfsMessage>(PmxcfsMessage.Normal message) ->
-                receiveNormal(new SyncMessageQueue.Held(sender, message, bytes));
-            case Decoded.Value<PmxcfsMessage>(PmxcfsMessage.Exchange message) -> {
-                if (DcdbExtensionMessage.isIn(message)) {
-                    receiveExtension(sender, DcdbExtensionMessage.of(message));
-                } else if (message.type() == PmxcfsMessage.SYNC_START
-                        || message.epoch().equals(epoch)) {
-                    receiveExchange(sender, message);
-                }
+        Decoded<PmxcfsMessage> decoded = PmxcfsMessage.decode(bytes);
+        if (decoded instanceof Decoded.Malformed<PmxcfsMessage>(String reason)) {
+            log(Level.CRIT, reason);
+            leave();
+        } else if (decoded.orThrow() instanceof PmxcfsMessage.Normal message) {
+            receiveNormal(new SyncMessageQueue.Held(sender, message, bytes));
+        } else if (decoded.orThrow() instanceof PmxcfsMessage.Exchange message) {
+            if (DcdbExtensionMessage.isIn(message)) {
+                receiveExtension(sender, DcdbExtensionMessage.of(message));
+            } else if (message.type() == PmxcfsMessage.SYNC_START
+                    || message.epoch().equals(epoch)) {
+                receiveExchange(sender, message);
             }
         }
     }

@@ -304,13 +304,12 @@ public final class TreeReplication implements ReplicatedState {
             log(Level.NOTICE, "received write while most nodes are not in the process group - trigger resync");
             return DeliveryOutcome.rejoin(Errno.EBUSY);
         }
-        return switch (TreeOperationCodec.decode(message.subtype(), message.body())) {
-            case Decoded.Malformed<Operation>(String reason) -> {
-                log(Level.CRIT, reason);
-                yield DeliveryOutcome.rejoin(Errno.EIO);
-            }
-            case Decoded.Value<Operation> valid -> null;
-        };
+        if (TreeOperationCodec.decode(message.subtype(), message.body())
+                instanceof Decoded.Malformed<Operation>(String reason)) {
+            log(Level.CRIT, reason);
+            return DeliveryOutcome.rejoin(Errno.EIO);
+        }
+        return null;
     }
 
     /** Applies a change that has passed {@link #refuse}. */
@@ -352,12 +351,11 @@ public final class TreeReplication implements ReplicatedState {
     }
 
     private static boolean changesCorosyncConf(Operation operation) {
-        return switch (operation) {
-            case Operation.Write write -> write.path().equals(COROSYNC_CONF);
-            case Operation.Create create -> create.path().equals(COROSYNC_CONF);
-            case Operation.Rename rename -> rename.to().equals(COROSYNC_CONF);
-            default -> false;
-        };
+        if (operation instanceof Operation.Rename rename) {
+            return rename.to().equals(COROSYNC_CONF);
+        }
+        return (operation instanceof Operation.Write || operation instanceof Operation.Create)
+                && operation.path().equals(COROSYNC_CONF);
     }
 
     @Override

@@ -33,7 +33,7 @@ public final class AckBundle {
     /** Replaces the content. Malformed input leaves the bundle empty. */
     void decode(byte[] buffer, int offset, int size) {
         length = 0;
-        if (size > MAX_BYTES) {
+        if (size == 0 || size > MAX_BYTES) {
             return;
         }
         System.arraycopy(buffer, offset, bytes, 0, size);
