@@ -14,6 +14,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import org.quorate.clusterfs.PmxcfsTestVectors;
+import org.quorate.clusterfs.commit.SharedAck;
 import org.quorate.clusterfs.tree.Checksum;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.FileName;
@@ -83,6 +84,7 @@ class MessagePropertiesTest {
             int kind = subtype;
             assertReadAgain(body, each -> TreeOperationCodec.decode(kind, each), TreeOperationCodec::encode);
         }
+        assertThat(SharedAck.decodeBundle(body, SyncEpoch.NONE)).isNotNull();
         assertReadAgain(body, EntryUpdateCodec::decode, EntryUpdateCodec::encode);
         assertReadAgain(body, KvStoreUpdate::decode, KvStoreUpdate::encode);
         assertReadAgain(body, LogEntry::decode, LogEntry::encode);
