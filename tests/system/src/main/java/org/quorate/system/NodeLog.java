@@ -99,22 +99,31 @@ public final class NodeLog {
         List<LoggedMembership> all = new ArrayList<>();
         Matcher formed = null;
         long formedMillis = 0;
+        List<Integer> ids = new ArrayList<>();
         for (String line : lines()) {
             Matcher ring = FORMED.matcher(line);
             if (ring.find()) {
                 formed = ring;
                 formedMillis = millis(line);
+                ids.clear();
                 continue;
             }
             Matcher members = MEMBERS.matcher(line);
             if (formed != null && members.find()) {
-                List<Integer> ids = Stream.of(members.group(1).trim().split(" "))
+                Stream.of(members.group(1).trim().split(" "))
                         .map(Integer::parseUnsignedInt)
-                        .toList();
+                        .forEach(ids::add);
+                if (line.endsWith("\\")) {
+                    // A long list is cut, possibly within an id, which the next line then repeats. Whole ids ascend.
+                    if (Integer.compareUnsigned(ids.getLast(), ids.get(ids.size() - 2)) <= 0) {
+                        ids.removeLast();
+                    }
+                    continue;
+                }
                 all.add(new LoggedMembership(
                         Integer.parseUnsignedInt(formed.group(1), 16),
                         Long.parseLong(formed.group(2), 16),
-                        ids,
+                        List.copyOf(ids),
                         formedMillis));
                 formed = null;
             }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,20 @@ class NodeLogTest {
 
     private NodeLog log(String text) throws Exception {
         return new NodeLog(Files.writeString(directory.resolve("log"), text));
+    }
+
+    @Test
+    void aListOfMembersMayContinueOnTheNextLine() throws Exception {
+        for (String cut : List.of("", " ", " 2")) {
+            NodeLog log = log("""
+                    Nov 26 03:15:32.013 [TOTEM ] A new membership (1.5) was formed. Members joined: 26
+                    Nov 26 03:15:32.014 [QUORUM] Members[4]: 23 24%s\\
+                    Nov 26 03:15:32.014 [QUORUM] Members[4]: 25 26
+                    """.formatted(cut));
+            assertThat(log.memberships())
+                    .extracting(LoggedMembership::members)
+                    .containsExactly(List.of(23, 24, 25, 26));
+        }
     }
 
     @Test

@@ -7,16 +7,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.UUID;
-import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -45,8 +40,6 @@ class DiskWearTest extends InteropTest {
 
     /** The node whose disk does not journal each change of an mtime. The others have the default options. */
     private static final int LAZYTIME = 3;
-
-    private static final String MANAGER_LOCK = "priv/lock/ha_manager_lock";
 
     private final Random random = new Random(1);
 
@@ -98,14 +91,14 @@ class DiskWearTest extends InteropTest {
                 "remount,lazytime",
                 cluster.ring().node(LAZYTIME).disk().root().toString());
         cluster.start();
-        for (String directory : List.of("ha", "nodes", "priv", "priv/lock", MANAGER_LOCK)) {
+        for (String directory : List.of("ha", "nodes", "priv", "priv/lock", ProxmoxHaWrites.MANAGER_LOCK)) {
             Files.createDirectory(cluster.mount(1).process().path(directory));
         }
         for (RecordedMount mount : cluster.mounts()) {
             PmxcfsNode node = mount.process();
-            cluster.await("the directories", () -> Files.exists(node.path(MANAGER_LOCK)));
+            cluster.await("the directories", () -> Files.exists(node.path(ProxmoxHaWrites.MANAGER_LOCK)));
             Files.createDirectory(node.path("nodes/" + node.name()));
-            Files.createDirectory(node.path(agentLock(node)));
+            Files.createDirectory(node.path(ProxmoxHaWrites.agentLock(node)));
         }
     }
 
@@ -179,7 +172,7 @@ class DiskWearTest extends InteropTest {
             if (daemon < 4) {
                 round(active, daemon, 6);
             } else if (daemon < 6) {
-                tryManagerLock(active.mount(daemon - 2).process());
+                ProxmoxHaWrites.tryManagerLock(active.mount(daemon - 2).process());
             }
             Thread.sleep(STEP.multipliedBy(step + 1L).minusNanos(System.nanoTime() - start));
         }
@@ -188,67 +181,10 @@ class DiskWearTest extends InteropTest {
     /** Runs a round of the master, which is daemon 0 on node 1, or of a node's LRM. */
     private static void round(FilesCluster cluster, int daemon, int services) throws IOException {
         PmxcfsNode node = cluster.mount(Math.max(1, daemon)).process();
-        if (services > 0) {
-            renew(node, daemon == 0 ? MANAGER_LOCK : agentLock(node));
+        if (daemon == 0) {
+            ProxmoxHaWrites.masterRound(node, 3, services);
+        } else {
+            ProxmoxHaWrites.lrmRound(node, services / 3);
         }
-        if (daemon > 0) {
-            String results = members(
-                    services / 3, i -> "'%s':{'exit_code':0,'state':'started','sid':'vm:10%d'}".formatted(uid(), i));
-            replace(
-                    node,
-                    "nodes/" + node.name() + "/lrm_status",
-                    "{'timestamp':%d,'state':'active','mode':'active','results':%s}".formatted(now(), results));
-            return;
-        }
-        if (services > 0) {
-            Path lock = Files.createDirectory(node.path("priv/lock/domain-ha"));
-            replace(node, "ha/crm_commands", "");
-            Files.delete(lock);
-        }
-        String nodes = members(3, i -> "'node%d':'online'".formatted(i + 1));
-        String entries = members(
-                services,
-                i -> "'vm:10%d':{'state':'started','node':'node%d','running':1,'uid':'%s'}"
-                        .formatted(i, i % 3 + 1, uid()));
-        replace(
-                node,
-                "ha/manager_status",
-                "{'master_node':'node1','timestamp':%d,'node_status':%s,'service_status':%s}"
-                        .formatted(now(), nodes, entries));
-    }
-
-    private static void renew(PmxcfsNode node, String lock) {
-        assertThat(node.path("priv/lock").toFile().mkdir()).isFalse();
-        assertThat(node.path(lock)
-                        .toFile()
-                        .setLastModified(
-                                Math.max(now() * 1000, node.path(lock).toFile().lastModified() + 1000)))
-                .isTrue();
-    }
-
-    private static void tryManagerLock(PmxcfsNode node) {
-        assertThat(node.path(MANAGER_LOCK).toFile().mkdir()).isFalse();
-        assertThat(node.path(MANAGER_LOCK).toFile().setLastModified(0)).isFalse();
-    }
-
-    private static void replace(PmxcfsNode node, String path, String json) throws IOException {
-        Path temporary = Files.writeString(node.path(path + ".tmp.1234"), json.replace('\'', '"'));
-        Files.move(temporary, node.path(path), StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    private static String members(int count, IntFunction<String> member) {
-        return IntStream.range(0, count).mapToObj(member).collect(Collectors.joining(",", "{", "}"));
-    }
-
-    private static String agentLock(PmxcfsNode node) {
-        return "priv/lock/ha_agent_" + node.name() + "_lock";
-    }
-
-    private static String uid() {
-        return UUID.randomUUID().toString().substring(0, 22);
-    }
-
-    private static long now() {
-        return Instant.now().getEpochSecond();
     }
 }

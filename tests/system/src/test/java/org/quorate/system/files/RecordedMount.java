@@ -48,8 +48,13 @@ final class RecordedMount {
     }
 
     void start() {
-        process.start(CONF);
-        root = process.path("");
+        startAll(List.of(this));
+    }
+
+    /** Starts these at the same time, and waits until all are mounted. */
+    static void startAll(List<RecordedMount> mounts) {
+        PmxcfsNode.startAll(mounts.stream().map(RecordedMount::process).toList(), CONF);
+        mounts.forEach(mount -> mount.root = mount.process.path(""));
     }
 
     void stop() {
@@ -107,6 +112,13 @@ final class RecordedMount {
     boolean hasChangedSince(long nanos) {
         return attempts.stream()
                 .anyMatch(call -> call.beginNanos() > nanos && call.kind().isChange() && call.isAcknowledged());
+    }
+
+    /** Returns the calls since {@link #takeAttempts} that have failed for another reason than a taken lock. */
+    List<RecordedFileCall> failedAttempts() {
+        return attempts.stream()
+                .filter(call -> !call.isAcknowledged() && call.outcome() != Outcome.TAKEN)
+                .toList();
     }
 
     /** Returns the calls since the last time, and forgets them. No call may be in progress. */
