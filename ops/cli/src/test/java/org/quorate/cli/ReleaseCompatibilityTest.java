@@ -173,6 +173,14 @@ final class ReleaseCompatibilityTest {
         assertThat(console.out()).contains("identical outputs: all");
     }
 
+    /** Layout A, written by the daemon of commit edc0d495 below a pmxcfs that would have read bundles. */
+    @Test
+    void aRecordingOfMulticastAcknowledgementsRunsAgain() {
+        Path file = FIRST_RELEASE.resolveSibling("edc0d495/multicast-acks.rec");
+        assertThat(Main.execute("replay", file.toString())).isZero();
+        assertThat(console.out()).contains("identical outputs: all");
+    }
+
     /** Layout 9, written by the daemon of commit 2fd675ec after a reload. */
     @Test
     void aRecordingOfAReloadRunsAgain() {
