@@ -38,6 +38,8 @@ class CarriedAcksTest {
         /** What node 1 has received. */
         private final List<String> received = new ArrayList<>();
 
+        private final List<Integer> signsOfLife = new ArrayList<>();
+
         Ring(SimulatedClusterBuilder plan, int members) {
             cluster = plan.build(1, this);
             cluster.startAll();
@@ -81,7 +83,11 @@ class CarriedAcksTest {
         public void onMessage(
                 SimulatedNode node, long client, int sender, int pid, byte[] buffer, int offset, int length) {
             int type = Endian.LITTLE.getU16(buffer, offset);
-            if (node.nodeId() != 1 || type == DcdbExtensionMessage.ALIVE) {
+            if (node.nodeId() != 1) {
+                return;
+            }
+            if (type == DcdbExtensionMessage.ALIVE) {
+                signsOfLife.add(sender);
                 return;
             }
             if (type != DcdbExtensionMessage.ACK_BUNDLE) {
@@ -134,6 +140,18 @@ class CarriedAcksTest {
         ring.acknowledge(1, 2);
 
         assertThat(ring.settle()).containsExactly("change of 2", "ack of 2");
+    }
+
+    @Test
+    void aRepeatedSignOfLifeIsMulticastOnlyForAnEarlierRelease() {
+        Ring ring = new Ring(SimulatedClusterBuilder.ofNodes(3), 1);
+        ring.join(2, ALIVE);
+        ring.join(3, EARLIER_ALIVE);
+        ring.send(2, ALIVE);
+        ring.send(3, EARLIER_ALIVE);
+
+        assertThat(ring.settle()).isEmpty();
+        assertThat(ring.signsOfLife).containsExactlyInAnyOrder(1, 2, 3, 3);
     }
 
     @Test

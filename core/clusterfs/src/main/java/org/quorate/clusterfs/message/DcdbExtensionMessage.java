@@ -73,10 +73,10 @@ public record DcdbExtensionMessage(int type, SyncEpoch epoch, byte[] body) {
         return type == PROBE || type == ALIVE || type == GOODBYE || type == ACK_BUNDLE || type == ACK_PREVIEW;
     }
 
-    /** Returns whether an encoded message is an acknowledgement or a bundle. Those are not delivered one for one as they were sent. */
-    public static boolean isAckOrBundle(byte[] message) {
+    /** Returns false for the types of encoded message that a daemon may merge, drop or make up (spec 60 §4.10). */
+    public static boolean isDeliveredAsSent(byte[] message) {
         int type = message.length < Short.BYTES ? 0 : Endian.LITTLE.getU16(message, 0);
-        return type == ACK || type == ACK_BUNDLE || type == ACK_PREVIEW;
+        return type != ACK && type != ALIVE && type != ACK_BUNDLE && type != ACK_PREVIEW;
     }
 
     /** Returns whether a state message carries an extension. */

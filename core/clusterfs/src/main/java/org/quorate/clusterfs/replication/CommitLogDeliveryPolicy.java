@@ -260,6 +260,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     public void extensionReceived(CpgProcessId sender, DcdbExtensionMessage message) {
         switch (message.type()) {
             case DcdbExtensionMessage.HELLO -> {
+                // A process that has joined in another partition sent its ALIVE only there.
+                lastTerm.aliveFrom(sender.nodeId());
                 CommitHello hello = decoded(sender, CommitHello.decode(message.body()));
                 if (hello != null && round.helloCompletes(sender, hello)) {
                     store(this::hellosComplete);

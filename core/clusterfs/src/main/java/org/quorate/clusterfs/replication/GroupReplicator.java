@@ -193,8 +193,7 @@ public final class GroupReplicator {
                             .formatted(expired, settings.answerWithin(), waitReason.text()));
         }
         if (joined) {
-            machine.verifier().tick(time);
-            machine.policy().tick();
+            machine.tick();
         }
         leaveIfOut();
     }

@@ -48,6 +48,7 @@ final class ReplicationStateMachine {
 
     private final GroupMemberTable members = new GroupMemberTable();
     private final SyncMessageQueue held = new SyncMessageQueue();
+    private final SyncRequests syncRequests = new SyncRequests(this);
     private final ChecksumVerifier verifier;
     private final View view = new View();
 
@@ -148,9 +149,16 @@ final class ReplicationStateMachine {
         return !members.all().isEmpty() && members.lowestNodeId() == self.nodeId();
     }
 
+    void tick() {
+        syncRequests.flush();
+        verifier.tick(clockReading);
+        policy.tick();
+    }
+
     /** Resets to the state of a process that is joining. */
     void restart() {
         held.take();
+        syncRequests.reset();
         policy.membersChanged();
         setMode(SyncMode.START);
     }
@@ -159,6 +167,7 @@ final class ReplicationStateMachine {
     void configurationChanged(List<CpgProcessId> present, boolean somebodyJoined) {
         epoch = new SyncEpoch(++epochCounter, clockReading.clock(), self);
         isCollecting = false;
+        syncRequests.membersChanged();
         verifier.reset();
         held.dropSyncQueue();
         policy.membersChanged();
@@ -198,7 +207,15 @@ final class ReplicationStateMachine {
             return;
         }
         setMode(SyncMode.START_SYNC);
-        if (members.lowestNodeId() == self.nodeId() && !sendExchange(PmxcfsMessage.SYNC_START, new byte[0])) {
+        if (isLowest()) {
+            syncRequests.request(epoch);
+        }
+    }
+
+    void sendSyncStart(SyncEpoch next) {
+        if (!connection.multicast(new PmxcfsMessage.Exchange(
+                        PmxcfsMessage.SYNC_START, group.protocolVersion(), clockReading.clock(), next, new byte[0])
+                .encode())) {
             log(Level.CRIT, "failed to send SYNC_START message");
             leave();
         }
@@ -217,10 +234,7 @@ final class ReplicationStateMachine {
      */
     void restartExchange() {
         if (!mode.isOut()) {
-            SyncEpoch next = new SyncEpoch(++epochCounter, clockReading.clock(), self);
-            send(new PmxcfsMessage.Exchange(
-                            PmxcfsMessage.SYNC_START, group.protocolVersion(), clockReading.clock(), next, new byte[0])
-                    .encode());
+            sendSyncStart(new SyncEpoch(++epochCounter, clockReading.clock(), self));
         }
     }
 
@@ -373,6 +387,12 @@ final class ReplicationStateMachine {
     }
 
     private void receiveExchange(CpgProcessId sender, PmxcfsMessage.Exchange message) {
+        if (message.type() == PmxcfsMessage.SYNC_START) {
+            syncRequests.flush();
+            if (mode.isOut()) {
+                return;
+            }
+        }
         if (message.type() == PmxcfsMessage.SYNC_START && mode != SyncMode.START_SYNC && policy.mayRestartExchange()) {
             verifier.reset();
             held.dropSyncQueue();

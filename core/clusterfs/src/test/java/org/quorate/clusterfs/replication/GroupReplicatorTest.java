@@ -68,6 +68,32 @@ class GroupReplicatorTest {
                 .isEqualTo(2);
     }
 
+    @Test
+    void aBurstOfJoinsCausesTwoRequestsForStates() throws Exception {
+        SimulatedCpgGroup group = new SimulatedCpgGroup(3, 1, ReplicationSettings.DEFAULT);
+        group.node(2).lines.clear();
+        group.changeMembershipInBurst(30);
+        group.settle();
+
+        assertThat(group.node(2).lines)
+                .filteredOn(line -> line.contains("received sync request"))
+                .hasSize(2);
+        assertThat(group.node(2).lines).containsOnlyOnce("notice: received all states");
+        assertEqual(group);
+    }
+
+    @Test
+    void aLostRequestForStatesHoldsUpTheNextOnlyUntilATick() throws Exception {
+        SimulatedCpgGroup group = new SimulatedCpgGroup(3, 1, ReplicationSettings.DEFAULT);
+        group.node(1).silent = true;
+        group.changeMembershipInBurst(2);
+        group.node(1).silent = false;
+        group.tick();
+        group.settle();
+
+        assertEqual(group);
+    }
+
     /** With pmxcfs, writers on all nodes wait forever in this case (docs/operating/differences.md 14). */
     @Test
     void aSilentMemberDoesNotHoldCallersForEver() throws Exception {

@@ -283,6 +283,13 @@ final class SimulatedCpgGroup {
         present.forEach(member -> node(member).configurationChanged(present, joined));
     }
 
+    /** Changes the membership of a whole group several times before any message is delivered, as the joins of a cold start do. */
+    void changeMembershipInBurst(int times) {
+        for (int i = 0; i < times; i++) {
+            configure(rings.getFirst(), true);
+        }
+    }
+
     /** Delivers until nothing is left to do. */
     void settle() {
         for (int i = 0; step(); i++) {

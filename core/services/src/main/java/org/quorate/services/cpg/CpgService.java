@@ -100,7 +100,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
 
     /** Lets the acknowledgements of pmxcfs ride on the token, whenever all nodes and members support that. */
     public void carryAcksOnToken() {
-        channel.carryAcksFor(ackCollector);
+        ackCollector.enable();
     }
 
     /** Turns evictions off. This exists only for replaying recordings up to layout 9. */
@@ -260,13 +260,18 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
             return StatusCode.TOO_BIG;
         }
         boolean isPmxcfs = group.isPmxcfsDatabase();
+        if (isPmxcfs && connection.readsAckBundles && PmxcfsMessageClassifier.isAlive(payload, offset, length)) {
+            // Only this node needs a repeated sign of life. In an exchange, every member answers the probes of all
+            // others.
+            return StatusCode.OK;
+        }
         boolean sent = (isPmxcfs && ackCollector.carry(connection, payload, offset, length))
                 || sendWhole(connection, payload, offset, length);
         if (sent && isPmxcfs) {
             PmxcfsMessageClassifier.queued(payload, offset, length).ifPresent(channel::onCommitStep);
             if (PmxcfsMessageClassifier.isAlive(payload, offset, length)) {
                 connection.isEvictable |= evicts;
-                connection.readsAckBundles = PmxcfsMessageClassifier.readsBundles(payload, offset, length);
+                ackCollector.onAlive(connection, payload, offset, length);
             }
         }
         return afterSending(group, sent);

@@ -84,7 +84,7 @@ final class CpgGroupSession implements EvictableGroupListener {
     /** The number of messages that the sender thread has yet to send. */
     private final AtomicInteger unsent = new AtomicInteger();
 
-    /** The number of this member's messages that have not been delivered back yet, without its acknowledgements. */
+    /** The number of this member's messages that are still to be delivered back. */
     private final AtomicInteger underWay = new AtomicInteger();
 
     /** The current batch, which belongs to the group's thread. */
@@ -158,7 +158,7 @@ final class CpgGroupSession implements EvictableGroupListener {
 
     /** Sends a message, or queues it for the sender thread. */
     void enqueue(byte[] message) {
-        int inFlight = DcdbExtensionMessage.isAckOrBundle(message) ? underWay.get() : underWay.incrementAndGet();
+        int inFlight = DcdbExtensionMessage.isDeliveredAsSent(message) ? underWay.incrementAndGet() : underWay.get();
         if (inFlight > MOST_SENT_AT_ONCE || unsent.get() > 0 || !isTakenAtOnce(message)) {
             queue(() -> message);
         }
@@ -266,7 +266,7 @@ final class CpgGroupSession implements EvictableGroupListener {
             return;
         }
         byte[] content = message.content();
-        if (message.sender().equals(self) && !DcdbExtensionMessage.isAckOrBundle(content)) {
+        if (message.sender().equals(self) && DcdbExtensionMessage.isDeliveredAsSent(content)) {
             underWay.decrementAndGet();
         }
         batch.add(new DeliveredMessage(process(message.sender()), content));
