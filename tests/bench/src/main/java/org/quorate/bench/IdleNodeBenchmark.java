@@ -3,55 +3,133 @@ package org.quorate.bench;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.quorate.system.Deadline;
 import org.quorate.system.InstalledCluster;
 
-/** Measures all services of idle machines that have the package installed. Each round starts the services again. */
+/**
+ * Measures all services of idle machines that have a package installed, and {@code pvecm status} on them. The clusters of all packages run
+ * side by side, so that they have the same age and share each disturbance.
+ */
 final class IdleNodeBenchmark {
     private static final List<String> UNITS = List.of("corosync", "pve-cluster", "quorate-api");
     private static final List<String> HA_UNITS = List.of("quorate-ha", "watchdog-mux");
 
-    /** The time for the warm-up of quorate-api, and for the heaps to shrink after it. */
+    /** The time that each cluster adds for the warm-up of quorate-api, and for the heaps to shrink after it. */
     private static final Duration SETTLING = Duration.ofSeconds(30);
 
     private static final double TICKS_A_SECOND = 100;
+    private static final int STATUS_RUNS = 5;
 
     /**
      * The sum over the processes of a unit, averaged over the machines.
      *
+     * @param lockedMebibytes the part of the PSS that is locked pages of programs, libraries, jars and AOT caches
      * @param cpuSeconds the CPU time so far, including that of children that have exited
      */
-    private record Usage(double pssMebibytes, double cpuSeconds) {}
+    private record Usage(double pssMebibytes, double lockedMebibytes, double cpuSeconds, double uptimeSeconds) {}
 
     private final InstalledCluster cluster;
+    private final List<BenchRound> rounds;
+    private List<Usage> lastUsages = List.of();
 
-    private IdleNodeBenchmark(InstalledCluster cluster) {
+    private IdleNodeBenchmark(InstalledCluster cluster, List<BenchRound> rounds) {
         this.cluster = cluster;
+        this.rounds = rounds;
     }
 
     static void measure(List<BenchRound> rounds) {
-        System.setProperty(
-                "interop.package",
-                rounds.getFirst().options().debianPackage().orElseThrow().toString());
-        try (InstalledCluster cluster = InstalledCluster.create()) {
-            cluster.onAll("printf '[Service]\\nExecStart=/bin/sleep infinity\\n' >/etc/systemd/system/sleeper.service");
-            rounds.forEach(round -> new IdleNodeBenchmark(cluster).measure(round.announced()));
+        installAndMeasure(rounds, new ArrayList<>());
+    }
+
+    /** Installs a cluster for each contender of the remaining rounds, and measures when none is left. */
+    private static void installAndMeasure(List<BenchRound> remaining, List<IdleNodeBenchmark> installed) {
+        if (remaining.isEmpty()) {
+            measureSideBySide(installed);
+            return;
+        }
+        BenchRound first = remaining.getFirst();
+        Predicate<BenchRound> isOwn = round -> round.contender().equals(first.contender());
+        try (InstalledCluster cluster = InstalledCluster.create(first.debianPackage())) {
+            installed.add(new IdleNodeBenchmark(
+                    cluster, remaining.stream().filter(isOwn).toList()));
+            installAndMeasure(remaining.stream().filter(isOwn.negate()).toList(), installed);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private void measure(BenchRound round) {
+    private static void measureSideBySide(List<IdleNodeBenchmark> all) {
+        BenchOptions options = all.getFirst().rounds.getFirst().options();
+        Duration window = Duration.ofMillis(options.floodMillis());
+        all.forEach(IdleNodeBenchmark::restart);
+        Deadline.in(SETTLING.multipliedBy(all.size())).elapse();
+        all.forEach(IdleNodeBenchmark::readUsages);
+        IntStream.range(0, options.rounds()).forEach(index -> {
+            Deadline.in(window).elapse();
+            all.forEach(each -> each.measureIdle(each.rounds.get(index).announced()));
+        });
+        IntStream.range(0, options.rounds())
+                .forEach(index -> all.forEach(each -> each.measureStatus(each.rounds.get(index))));
+        all.forEach(IdleNodeBenchmark::startHa);
+        Deadline.in(window).elapse();
+        all.forEach(each -> each.measureWithHa(each.rounds.getFirst()));
+    }
+
+    /** Makes the services forget the joins, as a reboot would. */
+    private void restart() {
         cluster.onAll("systemctl restart " + String.join(" ", UNITS));
         cluster.awaitOnAll("touch /etc/pve/probe");
-        Deadline.in(SETTLING).elapse();
-        measureIdle(round);
+    }
 
+    private void readUsages() {
+        lastUsages = UNITS.stream().map(this::usage).toList();
+    }
+
+    private void measureIdle(BenchRound round) {
+        List<Usage> earlier = lastUsages;
+        readUsages();
+        double cpu = 0;
+        for (int i = 0; i < UNITS.size(); i++) {
+            Usage before = earlier.get(i);
+            Usage now = lastUsages.get(i);
+            double percent =
+                    (now.cpuSeconds() - before.cpuSeconds()) / (now.uptimeSeconds() - before.uptimeSeconds()) * 100;
+            round.put("  " + UNITS.get(i) + ", PSS MiB", now.pssMebibytes());
+            round.put("  " + UNITS.get(i) + ", CPU %", percent);
+            cpu += percent;
+        }
+        round.put(
+                "node, PSS MiB",
+                lastUsages.stream().mapToDouble(Usage::pssMebibytes).sum());
+        round.put(
+                "  of which locked code, MiB",
+                lastUsages.stream().mapToDouble(Usage::lockedMebibytes).sum());
+        round.put("node, CPU %", cpu);
+    }
+
+    private void measureStatus(BenchRound round) {
+        String seconds = cluster.output(
+                1,
+                "TIMEFORMAT=%R; for _ in $(seq " + STATUS_RUNS
+                        + "); do time pvecm status >/dev/null || exit; done 2>&1");
+        round.put(
+                "pvecm status, ms",
+                1000
+                        * BenchResultTable.median(
+                                seconds.lines().map(Double::valueOf).toList()));
+    }
+
+    private void startHa() {
+        cluster.onAll("printf '[Service]\\nExecStart=/bin/sleep infinity\\n' >/etc/systemd/system/sleeper.service");
         cluster.output(1, "ha-manager add systemd:sleeper.service");
         cluster.awaitOnAll("systemctl is-active quorate-ha && systemctl is-active watchdog-mux");
-        Deadline.in(Duration.ofMillis(round.options().floodMillis())).elapse();
+    }
+
+    private void measureWithHa(BenchRound round) {
         double total =
                 UNITS.stream().mapToDouble(unit -> usage(unit).pssMebibytes()).sum();
         for (String unit : HA_UNITS) {
@@ -60,45 +138,33 @@ final class IdleNodeBenchmark {
             total += pss;
         }
         round.put("node with HA, PSS MiB", total);
-        cluster.output(1, "ha-manager remove systemd:sleeper.service");
-        cluster.onAll("systemctl stop " + String.join(" ", HA_UNITS) + " && rm -f /run/quorate/ha-started");
-    }
-
-    private void measureIdle(BenchRound round) {
-        long started = System.nanoTime();
-        List<Usage> before = UNITS.stream().map(this::usage).toList();
-        Deadline.in(Duration.ofMillis(round.options().floodMillis())).elapse();
-        double seconds = (System.nanoTime() - started) / 1e9;
-        double pss = 0;
-        double cpu = 0;
-        for (int i = 0; i < UNITS.size(); i++) {
-            Usage now = usage(UNITS.get(i));
-            double percent = (now.cpuSeconds() - before.get(i).cpuSeconds()) / seconds * 100;
-            round.put("  " + UNITS.get(i) + ", PSS MiB", now.pssMebibytes());
-            round.put("  " + UNITS.get(i) + ", CPU %", percent);
-            pss += now.pssMebibytes();
-            cpu += percent;
-        }
-        round.put("node, PSS MiB", pss);
-        round.put("node, CPU %", cpu);
     }
 
     private Usage usage(String unit) {
         String script = """
                 cd /proc; main=$(systemctl show --value -p MainPID UNIT); [ "$main" != 0 ] || exit
                 for pid in $main $(pgrep -P $main); do
-                    echo $(awk '/^Pss:/ { print $2 }' $pid/smaps_rollup) $(sed 's/.*) //' $pid/stat | awk '{ print $12 + $13 + $14 + $15 }')
-                done 2>/dev/null | awk '{ pss += $1; ticks += $2 } END { print pss, ticks }'
+                    cat $pid/smaps; sed 's/.*) /Stat: /' $pid/stat
+                done 2>/dev/null | awk -v uptime=$(cut -d ' ' -f 1 uptime) '
+                    /^[0-9a-f]+-/ { isCode = $6 ~ "^/usr/" }
+                    /^Pss:/ { pss += $2 }
+                    /^Locked:/ && isCode { locked += $2 }
+                    /^Stat:/ { ticks += $13 + $14 + $15 + $16 }
+                    END { printf "%d %d %d %.2f", pss, locked, ticks, uptime }'
                 """.replace("UNIT", unit);
         List<String[]> machines = IntStream.rangeClosed(1, InstalledCluster.NODES)
                 .mapToObj(number -> cluster.output(number, script).strip().split(" "))
                 .toList();
-        return new Usage(average(machines, 0) / 1024, average(machines, 1) / TICKS_A_SECOND);
+        return new Usage(
+                average(machines, 0) / 1024,
+                average(machines, 1) / 1024,
+                average(machines, 2) / TICKS_A_SECOND,
+                average(machines, 3));
     }
 
     private static double average(List<String[]> lines, int column) {
         return lines.stream()
-                .mapToLong(words -> Long.parseLong(words[column]))
+                .mapToDouble(words -> Double.parseDouble(words[column]))
                 .average()
                 .orElseThrow();
     }

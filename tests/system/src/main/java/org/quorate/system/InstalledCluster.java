@@ -1,6 +1,7 @@
 package org.quorate.system;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Three booted Debian machines with the package installed, which form a cluster with two links. */
@@ -15,7 +16,13 @@ public final class InstalledCluster implements AutoCloseable {
 
     /** Boots the machines, and returns when the last one has joined. */
     public static InstalledCluster create() throws IOException {
-        InstalledCluster cluster = new InstalledCluster(new MachinePool(NODES, MachinePool.plainImage("bookworm")));
+        return create(MachinePool.debianPackage());
+    }
+
+    /** Does the same with another package than that of this build. */
+    public static InstalledCluster create(Path debianPackage) throws IOException {
+        InstalledCluster cluster =
+                new InstalledCluster(new MachinePool(NODES, MachinePool.plainImage("bookworm"), debianPackage));
         try {
             cluster.form();
             return cluster;

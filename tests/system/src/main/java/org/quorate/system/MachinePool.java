@@ -31,15 +31,21 @@ final class MachinePool implements AutoCloseable {
 
     /** Boots machines from a root file system such as that of {@link #plainImage}. */
     MachinePool(int count, Path image) throws IOException {
+        this(count, image, debianPackage());
+    }
+
+    /** Boots machines that find another package than that of this build. */
+    MachinePool(int count, Path image, Path debianPackage) throws IOException {
         Path cache = image.resolveSibling("");
         removeLeftovers(cache);
         directory = Files.createTempDirectory(
                 cache, DIRECTORY_PREFIX + ProcessHandle.current().pid() + '-');
-        Files.copy(debianPackage(), Files.createDirectory(media()).resolve("quorate.deb"));
-        Files.copy(proxmoxPackage(), media().resolve("quorate-proxmox.deb"));
-        // The package of an earlier release, which -Dinterop.package may name, has no such sibling.
-        if (Files.exists(doctorPackage())) {
-            Files.copy(doctorPackage(), media().resolve("quorate-doctor.deb"));
+        Files.copy(debianPackage, Files.createDirectory(media()).resolve("quorate.deb"));
+        for (String name : List.of("quorate-proxmox", "quorate-doctor")) {
+            // The package of an earlier release may come without these.
+            if (Files.exists(siblingPackage(debianPackage, name))) {
+                Files.copy(siblingPackage(debianPackage, name), media().resolve(name + ".deb"));
+            }
         }
         Files.createDirectory(shared());
         for (int number = 1; number <= count; number++) {
@@ -101,15 +107,14 @@ final class MachinePool implements AutoCloseable {
 
     /** Returns the package for Proxmox VE, which is built together with the other. */
     static Path proxmoxPackage() {
-        return siblingPackage("quorate-proxmox");
+        return siblingPackage(debianPackage(), "quorate-proxmox");
     }
 
     static Path doctorPackage() {
-        return siblingPackage("quorate-doctor");
+        return siblingPackage(debianPackage(), "quorate-doctor");
     }
 
-    private static Path siblingPackage(String name) {
-        Path plain = debianPackage();
+    private static Path siblingPackage(Path plain, String name) {
         return plain.resolveSibling(plain.getFileName().toString().replaceFirst("^quorate", name));
     }
 
