@@ -139,11 +139,16 @@ public final class Main implements Runnable, ToolCatalog {
         int status = execute(RawArguments.of(arguments));
         System.out.flush();
         if (arguments.length > 0 && (isTool(arguments[0]) || arguments[0].equals("doctor"))) {
-            // These have no shutdown hooks, and a normal exit would first search all jars for a logger.
-            System.err.flush();
-            Runtime.getRuntime().halt(status);
+            halt(status);
         }
         System.exit(status);
+    }
+
+    /** Ends a command that has no shutdown hooks. A normal exit would first search all jars for a logger. */
+    static void halt(int status) {
+        System.out.flush();
+        System.err.flush();
+        Runtime.getRuntime().halt(status);
     }
 
     static void prepareProcess() {

@@ -12,6 +12,15 @@ public final class PvecmMain {
 
     public static void main(String[] arguments) {
         Main.prepareProcess();
-        System.exit(new Pvecm(Main::execute).run(List.of(arguments)));
+        List<String> line = List.of(arguments);
+        int status = run(line);
+        if (Pvecm.isPlainQuery(line)) {
+            Main.halt(status);
+        }
+        System.exit(status);
+    }
+
+    static int run(List<String> line) {
+        return new Pvecm(Main::execute).run(line);
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +41,7 @@ import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.linux.LinuxManagedHost;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.FileAccess;
-import org.quorate.posix.process.UnixAccounts;
+import org.quorate.management.spi.PmxcfsControl;
 
 /** Runs a {@code pvecm} command line and returns its exit status (spec 70 §1). */
 public final class Pvecm {
@@ -65,7 +66,27 @@ public final class Pvecm {
         this.tools = tools;
     }
 
+    /** Returns whether the line is a plain {@code status} or {@code nodes}, which scripts run often. */
+    public static boolean isPlainQuery(List<String> line) {
+        return line.equals(List.of("status")) || line.equals(List.of("nodes"));
+    }
+
     public int run(List<String> line) {
+        return isPlainQuery(line) ? runPlainQuery(line.getFirst()) : parseAndRun(line);
+    }
+
+    /** Does without {@link PvecmSubcommand}, whose parameter formats take longer to set up than these commands run. */
+    private int runPlainQuery(String word) {
+        try {
+            requireRoot();
+            requireMount();
+            return word.equals("status") ? status(false) : quorumtool("-l");
+        } catch (IOException | RuntimeException e) {
+            return report(OperationException.of(e));
+        }
+    }
+
+    private int parseAndRun(List<String> line) {
         PvecmSubcommand verb = PvecmSubcommand.of(line).orElse(null);
         if (line.stream().takeWhile(word -> !word.equals("--")).anyMatch(Set.of("-h", "--help")::contains)) {
             terminal.begin(verb == null ? PvecmHelp.all() : PvecmHelp.of(verb));
@@ -82,21 +103,24 @@ public final class Pvecm {
             return run(verb, call);
         } catch (IOException | RuntimeException e) {
             OperationException exception = OperationException.of(e);
-            terminal.warn(
-                    exception.kind() == OperationException.Kind.PARAMETER
-                            ? "400 " + exception.text() + '\n' + PvecmHelp.synopsis(verb)
-                            : exception.text());
-            return exception.kind() == OperationException.Kind.NO_CLUSTER ? NO_CLUSTER : FAILED;
+            if (exception.kind() != OperationException.Kind.PARAMETER) {
+                return report(exception);
+            }
+            terminal.warn("400 " + exception.text() + '\n' + PvecmHelp.synopsis(verb));
+            return FAILED;
         }
+    }
+
+    private int report(OperationException exception) {
+        terminal.warn(exception.text());
+        return exception.kind() == OperationException.Kind.NO_CLUSTER ? NO_CLUSTER : FAILED;
     }
 
     private void prepare(PvecmSubcommand verb) throws IOException {
         if (verb == PvecmSubcommand.HELP) {
             return;
         }
-        if (UnixAccounts.effectiveUser() != 0) {
-            throw new OperationException("please run as root");
-        }
+        requireRoot();
         if (Set.of(PvecmSubcommand.ADD, PvecmSubcommand.REPLACE, PvecmSubcommand.LEAVE)
                         .contains(verb)
                 && Path.of("").toAbsolutePath().startsWith(EtcPve.ROOT)) {
@@ -107,7 +131,20 @@ public final class Pvecm {
                 || verb == PvecmSubcommand.UPDATECERTS
                 || ((verb == PvecmSubcommand.ADD || verb == PvecmSubcommand.REPLACE)
                         && JoinRecoveryLog.isPending(managedHost));
-        if (!needsNoMount && !managedHost.etcPve().isMounted()) {
+        if (!needsNoMount) {
+            requireMount();
+        }
+    }
+
+    /** A process's directory belongs to its effective user. For geteuid, the JVM would first have to generate code. */
+    private static void requireRoot() throws IOException {
+        if (!Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0)) {
+            throw new OperationException("please run as root");
+        }
+    }
+
+    private void requireMount() throws IOException {
+        if (!managedHost.etcPve().isMounted()) {
             String name = managedHost.name();
             terminal.advise((managedHost.addressOf(name).isPresent()
                             ? ""
@@ -222,12 +259,23 @@ public final class Pvecm {
 
     private int status(boolean json) throws IOException {
         EditableCorosyncConf conf = managedHost.etcPve().requireCluster();
-        new StartupConfigFetcher(managedHost).removal().ifPresent(terminal::warn);
-        StaleFiles.notice(managedHost.pmxcfs()).ifPresent(terminal::warn);
+        printWarnings(managedHost.pmxcfs());
         if (json) {
             return quorumtool("-s", "--json");
         }
-        terminal.print("""
+        terminal.print(clusterInformation(conf));
+        return tools.run("quorumtool", "-siH");
+    }
+
+    /** Warns if this node was removed from the cluster, or waits for a node with newer files. */
+    public void printWarnings(PmxcfsControl pmxcfs) throws IOException {
+        new StartupConfigFetcher(managedHost).removal().ifPresent(terminal::warn);
+        StaleFiles.notice(pmxcfs).ifPresent(terminal::warn);
+    }
+
+    /** Returns the first section of {@code pvecm status}. */
+    public static String clusterInformation(EditableCorosyncConf conf) {
+        return """
                 Cluster information
                 -------------------
                 Name:             %s
@@ -238,8 +286,7 @@ public final class Pvecm {
                         conf.totem("cluster_name", "UNKOWN?"),
                         conf.totem("config_version", "-1"),
                         conf.totem("transport", "knet"),
-                        conf.totem("secauth", "off")));
-        return quorumtool("-siH");
+                        conf.totem("secauth", "off"));
     }
 
     private int expectClassically(String votes) throws IOException {

@@ -263,7 +263,7 @@ public final class ClusterApi {
                         "CorosyncConf", "corosync.conf, for a node that proves that it has the cluster's authkey"),
                 AccessLevel.ANYBODY,
                 Durability.NONE,
-                StartupConfigFetcher.PARAMETERS,
+                StartupConfigFetcher.parameters(),
                 (validatedParameters, _) -> new StartupConfigFetcher(managedHost).answer(validatedParameters));
         table.add(
                 "POST /quorate/join/check",

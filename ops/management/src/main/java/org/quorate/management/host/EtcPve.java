@@ -29,7 +29,10 @@ public final class EtcPve {
 
     private static final Path LOCAL = ROOT.resolve("local");
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /** This class defers the creation of the mapper, which would take a good part of the time of {@code pvecm status}. */
+    private static final class Json {
+        static final ObjectMapper MAPPER = new ObjectMapper();
+    }
 
     private final ManagedHost managedHost;
     private final FileAccess files;
@@ -61,7 +64,7 @@ public final class EtcPve {
 
     /** Returns the content of {@code .members}, or Jackson's missing node if nothing is mounted. */
     public JsonNode members() throws IOException {
-        return JSON.readTree(files.bytes(ROOT.resolve(".members")));
+        return Json.MAPPER.readTree(files.bytes(ROOT.resolve(".members")));
     }
 
     /** Throws if this node has no quorum, or waits for a node with newer files. */

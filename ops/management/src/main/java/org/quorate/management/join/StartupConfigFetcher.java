@@ -35,8 +35,6 @@ import org.quorate.management.spi.FileAccess;
  */
 public final class StartupConfigFetcher {
     public static final String PATH = "/quorate/corosync-conf";
-    public static final ParameterSchema PARAMETERS =
-            ParameterSchema.NONE.required("word", ParameterFormat.NODE).required("proof", ParameterFormat.TEXT);
 
     /**
      * How long to wait for an answer. A node that gives up too early stays out of the ring, and a booting machine can
@@ -59,6 +57,11 @@ public final class StartupConfigFetcher {
     public StartupConfigFetcher(ManagedHost managedHost) {
         this.managedHost = managedHost;
         this.files = managedHost.files();
+    }
+
+    /** Returns the parameters of {@link #PATH}. As a constant, they would slow down the start of {@code pvecm status}. */
+    public static ParameterSchema parameters() {
+        return ParameterSchema.NONE.required("word", ParameterFormat.NODE).required("proof", ParameterFormat.TEXT);
     }
 
     /**
