@@ -1,7 +1,7 @@
 package org.quorate.management.x509;
 
 /**
- * The launcher puts Bouncy Castle on the class path, and not on the module path. Its signed jars are then opened only when a certificate is
+ * The launcher puts Bouncy Castle on the class path, and not on the module path. Its jars are then opened only when a certificate is
  * issued, and pvecm can use the AOT cache of the other commands, which fits only their modules.
  */
 final class BouncyCastle {
