@@ -16,6 +16,7 @@ import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.host.AuthorizedKeysCopy;
+import org.quorate.host.ChangeDetector;
 import org.quorate.host.StandardPaths;
 import org.quorate.pmxcfs.files.FileService;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
@@ -73,13 +74,17 @@ final class SshKeysCopier implements AutoCloseable {
     }
 
     private void run() {
+        // The link is watched through its directory, because it leads into this process's own mount.
+        ChangeDetector inputs = new ChangeDetector(places.link.resolveSibling(""), places.copy, places.joinLog);
         try {
             // The list that the database holds counts as seen, even if the first state exchange deletes it.
             update();
             boolean isLast;
             do {
                 isLast = closing.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-                update();
+                if (isLast || inputs.isDue(keys.get()) || !complaint.isEmpty()) {
+                    update();
+                }
             } while (!isLast);
         } catch (InterruptedException | ServiceStoppedException stop) {
             Thread.currentThread().interrupt();

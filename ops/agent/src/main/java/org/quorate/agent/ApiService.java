@@ -76,16 +76,26 @@ public final class ApiService {
         // This has its own thread too, because other background work can take minutes.
         Thread haStart = Thread.ofPlatform().daemon().name("ha-autostart").start(() -> startHaWhenNeeded(log));
         alerts.start();
+        ListenerInputs inputs = new ListenerInputs();
         while (chores.isAlive() && haStart.isAlive()) {
-            listeners.update(settings.get());
+            if (inputs.mayHaveChanged() || !listeners.isAtRest()) {
+                listeners.update(settings.get());
+            }
             alerts.publishProblems(problems);
             heap.tick(0);
-            LinuxManagedHost.INSTANCE.time().pause(PAUSE);
+            awaitNextPoll();
         }
         problems.publishBeforeExit(
                 ServiceProblem.INTERNAL_ERROR,
                 "the thread " + (chores.isAlive() ? haStart : chores).getName() + " has ended");
         System.exit(1);
+    }
+
+    /** Sleeps for 1 to 2 s, so that all loops poll at the same moment every 2 s. Only the first then finds the CPU's caches cold. */
+    private static void awaitNextPoll() throws InterruptedIOException {
+        long period = PAUSE.toNanos();
+        long lateNanos = Math.floorMod(System.nanoTime(), period);
+        LinuxManagedHost.INSTANCE.time().pause(Duration.ofNanos(Math.max(period / 2, period - lateNanos)));
     }
 
     private static HttpsListeners listeners(
@@ -109,11 +119,12 @@ public final class ApiService {
     }
 
     private static void startHaWhenNeeded(OperatorConsole log) {
+        HaAutostart autostart = new HaAutostart();
         String reported = "";
         while (true) {
             try {
-                LinuxManagedHost.INSTANCE.time().pause(PAUSE);
-                HaAutostart.startIfNeeded();
+                awaitNextPoll();
+                autostart.startIfNeeded();
                 reported = "";
             } catch (InterruptedIOException e) {
                 log.warn("the wait for HA resources was interrupted; the service exits");
@@ -132,7 +143,7 @@ public final class ApiService {
         try {
             while (true) {
                 nodeReconciler.run();
-                LinuxManagedHost.INSTANCE.time().pause(PAUSE);
+                awaitNextPoll();
             }
         } catch (InterruptedIOException e) {
             log.warn("the background maintenance was interrupted; the service exits");

@@ -45,6 +45,7 @@ final class HttpsListeners {
     private final HttpServer server;
     private final Map<InetSocketAddress, String> refused = new LinkedHashMap<>();
     private String complaint = "";
+    private boolean dependsOnDns;
 
     HttpsListeners(OperatorConsole log, ServiceProblemFile problems, NodeAddresses nodes, Router router)
             throws GeneralSecurityException, IOException {
@@ -72,6 +73,15 @@ final class HttpsListeners {
         server.whenResponsive(task);
     }
 
+    /** Returns whether {@link #update} has nothing to do until the {@link ListenerInputs} change. */
+    boolean isAtRest() {
+        return complaint.isEmpty()
+                && refused.isEmpty()
+                && !dependsOnDns
+                && !identity.hasFailed()
+                && !nodes.needsResolving();
+    }
+
     /** Opens and closes listeners as the settings change and addresses appear and disappear. A repeated failure is logged only once. */
     void update(ApiSettings settings) {
         try {
@@ -96,6 +106,7 @@ final class HttpsListeners {
     }
 
     private void follow(ApiSettings settings) throws IOException, GeneralSecurityException {
+        dependsOnDns = false;
         if (!settings.enabled()) {
             keepOnly(Set.of());
             return;
@@ -126,7 +137,17 @@ final class HttpsListeners {
         ManagedHost host = LinuxManagedHost.INSTANCE;
         return settings.isListenInherited()
                 && !nodes.all().isEmpty()
-                && settings.cutsOffNodes(host.hasPveproxy() ? host.addressOf(host.name()) : Optional.empty());
+                && settings.cutsOffNodes(host.hasPveproxy() ? addressOfName() : Optional.empty());
+    }
+
+    private Optional<IpAddress> addressOfName() throws IOException {
+        ManagedHost host = LinuxManagedHost.INSTANCE;
+        Optional<IpAddress> address = host.addressOf(host.name());
+        List<String> words = List.of(
+                host.files().text(ListenerInputs.HOSTS).replaceAll("#.*", "").split("\\s+"));
+        dependsOnDns = address.isEmpty()
+                || !words.containsAll(List.of(host.name(), address.get().toString()));
+        return address;
     }
 
     private void followOwnAddresses(List<IpAddress> chosen, int port) throws IOException {
@@ -140,7 +161,7 @@ final class HttpsListeners {
                 listen(socket(address, port));
             }
         }
-        LinuxManagedHost.INSTANCE.addressOf(LinuxManagedHost.INSTANCE.name()).ifPresent(wanted::add);
+        addressOfName().ifPresent(wanted::add);
         listenOnlyOn(sockets(wanted, port));
     }
 

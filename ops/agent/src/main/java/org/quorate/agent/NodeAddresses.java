@@ -41,6 +41,8 @@ final class NodeAddresses {
     private final Map<String, Set<IpAddress>> known = new HashMap<>();
 
     private String lastText = "";
+    private boolean hasNames;
+    private boolean hasUnresolved;
     private long resolvedNanos = System.nanoTime();
     private volatile Set<IpAddress> all = Set.of();
 
@@ -81,10 +83,14 @@ final class NodeAddresses {
         return all;
     }
 
+    /** Returns whether {@link #update} has work even if the file is unchanged. */
+    boolean needsResolving() {
+        return hasUnresolved || (hasNames && System.nanoTime() - resolvedNanos >= RESOLVE_EVERY.toNanos());
+    }
+
     void update() throws IOException {
         String text = LinuxManagedHost.INSTANCE.files().text(file);
-        boolean hasUnresolved = known.containsValue(Set.of());
-        if (text.equals(lastText) && !hasUnresolved && System.nanoTime() - resolvedNanos < RESOLVE_EVERY.toNanos()) {
+        if (text.equals(lastText) && !needsResolving()) {
             return;
         }
         List<String> hosts =
@@ -97,6 +103,8 @@ final class NodeAddresses {
             LinuxManagedHost.INSTANCE.resolve(host).ifPresent(addresses::add);
         }
         all = known.values().stream().flatMap(Set::stream).collect(Collectors.toUnmodifiableSet());
+        hasNames = hosts.stream().anyMatch(host -> IpAddress.parse(host) == null);
+        hasUnresolved = known.containsValue(Set.of());
         lastText = text;
         resolvedNanos = System.nanoTime();
     }

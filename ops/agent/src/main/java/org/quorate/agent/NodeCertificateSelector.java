@@ -54,6 +54,7 @@ final class NodeCertificateSelector extends X509ExtendedKeyManager {
 
     private volatile @Nullable CertificateAndKey shown;
     private volatile boolean isLoading;
+    private volatile boolean hasFailed;
     private volatile String complaint = "";
 
     NodeCertificateSelector(CertificateLocator locator, OperatorConsole log, ServiceProblemFile problems) {
@@ -75,6 +76,11 @@ final class NodeCertificateSelector extends X509ExtendedKeyManager {
         }
     }
 
+    /** Returns whether the last attempt could not read the certificate or its key. */
+    boolean hasFailed() {
+        return hasFailed;
+    }
+
     private void refresh() {
         if (!reading.await(GLANCE) && isLoading) {
             boolean _ = reading.await(LOADING);
@@ -91,6 +97,7 @@ final class NodeCertificateSelector extends X509ExtendedKeyManager {
                 isLoading = true;
                 show(new CertificateAndKey(chain, keyOf(file, chain.getFirst())), file);
             }
+            hasFailed = false;
             if (chain.isEmpty() && Files.exists(file)) {
                 problems.publish(ServiceProblem.BAD_CERTIFICATE, file + " holds no certificate");
             } else {
@@ -102,6 +109,7 @@ final class NodeCertificateSelector extends X509ExtendedKeyManager {
                 log.warn("cannot use this node's certificate; try 'pvecm updatecerts': " + text);
             }
             complaint = text;
+            hasFailed = true;
             problems.publish(ServiceProblem.BAD_CERTIFICATE, "cannot use this node's certificate: " + text);
         } finally {
             isLoading = false;

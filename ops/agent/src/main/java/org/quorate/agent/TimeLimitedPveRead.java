@@ -2,6 +2,8 @@ package org.quorate.agent;
 
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class TimeLimitedPveRead {
     private record Attempt(long startNanos, CountDownLatch done) {}
+
+    /** Starting a thread costs more than most reads. */
+    private static final Executor THREADS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("tree-reading").factory());
 
     private final Runnable read;
     private @Nullable Attempt last;
@@ -40,7 +46,7 @@ final class TimeLimitedPveRead {
     private synchronized Attempt begin() {
         if (last == null || last.done.getCount() == 0) {
             Attempt next = new Attempt(System.nanoTime(), new CountDownLatch(1));
-            Thread.ofPlatform().daemon().name("tree-reading").start(() -> {
+            THREADS.execute(() -> {
                 try {
                     read.run();
                 } finally {

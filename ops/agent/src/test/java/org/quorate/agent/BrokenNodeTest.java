@@ -102,5 +102,6 @@ class BrokenNodeTest {
         Files.writeString(file, "nodelist {\n node {\n  ring0_addr: 10.0.0.2\n }\n}\n");
         addresses.update();
         assertThat(addresses.all()).containsExactly(IpAddress.of("10.0.0.2"));
+        assertThat(addresses.needsResolving()).isFalse();
     }
 }

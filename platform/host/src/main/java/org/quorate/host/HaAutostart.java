@@ -8,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Starts the HA manager on this node when there is work for it. The kernel does not report changes that other nodes make
@@ -28,7 +29,20 @@ public final class HaAutostart {
 
     private static final List<String> RESOURCE_FILES = List.of("ha/resources.cfg", "ha/quorate-resources.cfg");
 
-    private HaAutostart() {}
+    private static final Path LOCAL_UNIT = BlockedUnits.UNIT_DIRECTORY.resolve(UNIT);
+    private static final Path PACKAGED_UNIT = Path.of("/lib/systemd/system", UNIT);
+    private static final Path LOCAL_NODE = StandardPaths.ETC_PVE.resolve("local");
+
+    private final ChangeDetector inputs = new ChangeDetector(Stream.concat(
+                    Stream.of(BlockedUnits.UNIT_DIRECTORY, PACKAGED_UNIT, STARTED_MARKER),
+                    RESOURCE_FILES.stream().map(StandardPaths.ETC_PVE::resolve))
+            .toArray(Path[]::new));
+
+    /** Whether the last call has found that there is nothing to do until the inputs change. */
+    private boolean isAtRest;
+
+    /** Creates the poller, which only one thread may use. */
+    public HaAutostart() {}
 
     /**
      * Asks systemd to start the manager if it is installed, is needed, and has not been stopped by the operator. It
@@ -36,15 +50,22 @@ public final class HaAutostart {
      *
      * @throws IOException if a file cannot be read, or systemd refuses
      */
-    public static void startIfNeeded() throws IOException {
+    public void startIfNeeded() throws IOException {
+        if (!inputs.isDue() && isAtRest) {
+            return;
+        }
+        isAtRest = false;
         // A unit that the operator has masked is a link to /dev/null.
-        Path local = BlockedUnits.UNIT_DIRECTORY.resolve(UNIT);
-        boolean isInstalled = Files.isRegularFile(Files.exists(local) ? local : Path.of("/lib/systemd/system", UNIT));
-        if (!isInstalled
-                || Files.exists(STARTED_MARKER)
-                || !Files.isDirectory(StandardPaths.SYSTEMD_MARKER)
-                || !Files.isSymbolicLink(StandardPaths.ETC_PVE.resolve("local"))
-                || !isNeeded(StandardPaths.ETC_PVE, BlockedUnits.UNIT_DIRECTORY)) {
+        boolean isInstalled = Files.isRegularFile(Files.exists(LOCAL_UNIT) ? LOCAL_UNIT : PACKAGED_UNIT);
+        if (!isInstalled || Files.exists(STARTED_MARKER) || !Files.isDirectory(StandardPaths.SYSTEMD_MARKER)) {
+            isAtRest = true;
+            return;
+        }
+        if (!Files.isSymbolicLink(LOCAL_NODE)) {
+            return;
+        }
+        if (!isNeeded(StandardPaths.ETC_PVE, BlockedUnits.UNIT_DIRECTORY)) {
+            isAtRest = true;
             return;
         }
         // The mode "fail" keeps this from canceling a stop that is under way.

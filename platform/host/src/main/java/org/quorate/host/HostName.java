@@ -14,7 +14,7 @@ import org.quorate.posix.net.NameResolver;
 
 /** Reads the current host name from the kernel. Only {@link #addressOf} queries the name service. */
 public final class HostName {
-    private static final Path FILE = Path.of("/proc/sys/kernel/hostname");
+    public static final Path FILE = Path.of("/proc/sys/kernel/hostname");
 
     private HostName() {}
 

@@ -21,7 +21,7 @@ record GeneratedFile(int permissions, Function<FileService.View, byte[]> text) {
                 ".version",
                 new GeneratedFile(READABLE, view -> view.texts().versions()),
                 ".members",
-                readable(view -> view.status().membersText(view.quorate())),
+                new GeneratedFile(READABLE, view -> view.texts().members(view.quorate())),
                 ".vmlist",
                 new GeneratedFile(READABLE, view -> view.texts().guests()),
                 ".clusterlog",

@@ -7,8 +7,8 @@ import org.quorate.clusterfs.status.NodeStatus;
 import org.quorate.clusterfs.tree.Tree;
 
 /**
- * Keeps {@code .version} and {@code .vmlist} until what they show changes. Every daemon of Proxmox asks for them every few seconds. The
- * cache belongs to the owner thread, and its arrays must not be modified.
+ * Keeps {@code .version}, {@code .members} and {@code .vmlist} until what they show changes. Every daemon of Proxmox asks for them every
+ * few seconds. The cache belongs to the owner thread, and its arrays must not be modified.
  */
 public final class GeneratedTextCache {
     private final Tree tree;
@@ -20,6 +20,10 @@ public final class GeneratedTextCache {
 
     private byte[] guests = {};
     private int versionOfGuests;
+
+    private byte[] members = {};
+    private long statusOfMembers;
+    private boolean wasQuorate;
 
     public GeneratedTextCache(Tree tree, NodeStatus status) {
         this.tree = tree;
@@ -36,6 +40,16 @@ public final class GeneratedTextCache {
             statusOfVersions = status.modifications();
         }
         return versions;
+    }
+
+    /** Returns the content of {@code .members}, whose version is a part of {@code .version}. */
+    public byte[] members(boolean quorate) {
+        if (members.length == 0 || statusOfMembers != status.modifications() || wasQuorate != quorate) {
+            members = SurrogateEscape.encode(status.membersText(quorate));
+            statusOfMembers = status.modifications();
+            wasQuorate = quorate;
+        }
+        return members;
     }
 
     /** Returns the content of {@code .vmlist}. */

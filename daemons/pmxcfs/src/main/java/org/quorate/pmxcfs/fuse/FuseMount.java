@@ -16,6 +16,7 @@ import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.pmxcfs.files.Owner;
 import org.quorate.posix.Errno;
 import org.quorate.posix.file.FuseDevice;
+import org.quorate.posix.file.MountTableWatch;
 import org.quorate.posix.file.Unmounter;
 import org.quorate.posix.process.UnixAccounts;
 
@@ -43,6 +44,8 @@ public final class FuseMount implements AutoCloseable {
     private final Path directory;
     private final FuseSession session;
     private final LogSink log;
+    private final MountTableWatch table = new MountTableWatch();
+    private boolean isKnownToBeMounted;
 
     private FuseMount(Path directory, FuseSession session, LogSink log) {
         this.directory = directory;
@@ -221,10 +224,14 @@ public final class FuseMount implements AutoCloseable {
     }
 
     /** Returns whether the file system is still mounted. Any sufficiently privileged user may unmount it. */
-    public boolean isMounted() {
+    public synchronized boolean isMounted() {
         try {
-            return typeAt(directory) != null;
+            if (table.mayHaveChanged() || !isKnownToBeMounted) {
+                isKnownToBeMounted = typeAt(directory) != null;
+            }
+            return isKnownToBeMounted;
         } catch (IOException e) {
+            isKnownToBeMounted = false;
             log.log(Domain.MAIN, Level.WARNING, "cannot read the mount table: " + e.getMessage());
             return true;
         }
@@ -234,6 +241,9 @@ public final class FuseMount implements AutoCloseable {
     @Override
     public void close() {
         session.close();
+        synchronized (this) {
+            table.close();
+        }
         // A file system that responds there now belongs to another process.
         int error = isMounted() && !isAnswering(directory) ? unmount(directory) : 0;
         if (error != 0) {

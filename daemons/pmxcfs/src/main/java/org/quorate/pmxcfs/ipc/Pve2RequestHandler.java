@@ -61,7 +61,7 @@ final class Pve2RequestHandler {
     Pve2Response answer(int id, byte[] data, Pve2AccessLevel access, int pid) {
         return switch (id) {
             case GET_FS_VERSION -> bytes(data, view -> view.texts().versions());
-            case GET_CLUSTER_INFO -> text(data, view -> view.status().membersText(view.quorate()));
+            case GET_CLUSTER_INFO -> bytes(data, view -> view.texts().members(view.quorate()));
             case GET_GUEST_LIST -> bytes(data, view -> view.texts().guests());
             // Clients expect the trailing NUL.
             case GET_RRD_DUMP -> text(data, view -> view.status().rrdText(view.elapsed()) + "\0");

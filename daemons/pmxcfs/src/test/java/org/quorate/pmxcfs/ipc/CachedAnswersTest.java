@@ -58,7 +58,9 @@ class CachedAnswersTest {
                     assertThat(status.setOwn("kv/" + random.nextInt(3), new byte[random.nextInt(2)], 0))
                             .isTrue();
                 case 1 -> status.quorumChanged();
-                case 2 -> status.clusterChanged(new ClusterInformation("c", step, List.of()));
+                case 2 ->
+                    status.clusterChanged(
+                            new ClusterInformation("c", step, List.of(new ClusterInformation.Node("a", 1, 1))));
                 case 3 -> {
                     makeDirectories(leader);
                     TreePath guest = TreePath.of(PATHS.getFirst());
@@ -70,6 +72,8 @@ class CachedAnswersTest {
                 default -> change(tree, random);
             }
             assertThat(texts.versions()).isEqualTo(SurrogateEscape.encode(status.versionText(tree)));
+            boolean quorate = step % 8 < 4;
+            assertThat(texts.members(quorate)).isEqualTo(SurrogateEscape.encode(status.membersText(quorate)));
             assertThat(texts.guests()).isEqualTo(SurrogateEscape.encode(NodeStatus.guestsText(tree.guests())));
             for (int asked = 0; asked < 3; asked++) {
                 List<String> names = NAMES.get(random.nextInt(NAMES.size()));

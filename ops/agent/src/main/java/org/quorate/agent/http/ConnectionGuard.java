@@ -17,13 +17,16 @@ import org.quorate.agent.http.ConnectionLimiter.Activity;
 final class ConnectionGuard {
     private final Function<InetAddress, Client> clients;
     private final HttpServer.Timeouts timeouts;
+    private final Runnable requestSweep;
     private final ConnectionLimiter<EndPoint> limiter = new ConnectionLimiter<>();
     private final Map<EndPoint, Long> deadlineNanos = new ConcurrentHashMap<>();
     private volatile Predicate<InetSocketAddress> isForNodesOnly = _ -> false;
 
-    ConnectionGuard(Function<InetAddress, Client> clients, HttpServer.Timeouts timeouts) {
+    /** @param requestSweep makes sure that {@link #closeOverdue} is called soon; a server without clients needs no timer */
+    ConnectionGuard(Function<InetAddress, Client> clients, HttpServer.Timeouts timeouts, Runnable requestSweep) {
         this.clients = clients;
         this.timeouts = timeouts;
+        this.requestSweep = requestSweep;
     }
 
     void reserveForNodes(Predicate<InetSocketAddress> isReserved) {
@@ -82,10 +85,12 @@ final class ConnectionGuard {
 
     void expectRequest(EndPoint socket) {
         deadlineNanos.put(socket, System.nanoTime() + timeouts.request().toNanos());
+        requestSweep.run();
     }
 
     void expectRead(EndPoint socket) {
         deadlineNanos.put(socket, System.nanoTime() + timeouts.response().toNanos());
+        requestSweep.run();
     }
 
     /** Stops the clock while the client waits for the server. */
@@ -94,6 +99,9 @@ final class ConnectionGuard {
     }
 
     void closeOverdue() {
+        if (!deadlineNanos.isEmpty()) {
+            requestSweep.run();
+        }
         long now = System.nanoTime();
         deadlineNanos.forEach((socket, deadline) -> {
             if (now - deadline > 0 || !socket.isOpen() || isBarred(socket)) {

@@ -9,10 +9,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -62,8 +64,11 @@ public final class HttpServer implements AutoCloseable {
     private final ConnectionGuard guard;
     private final @Nullable SSLContext tls;
     private final Map<InetSocketAddress, ServerConnector> listeners = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService sweeper = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("http-deadlines").factory());
+    private final AtomicBoolean isSweepScheduled = new AtomicBoolean();
+
+    /** It discards the sweeps that connections request while the server closes. */
+    private final ScheduledExecutorService sweeper = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("http-deadlines").factory(), new ThreadPoolExecutor.DiscardPolicy());
 
     /**
      * Starts a server without listeners.
@@ -80,7 +85,7 @@ public final class HttpServer implements AutoCloseable {
             Consumer<RuntimeException> bugs)
             throws IOException {
         this.tls = tls;
-        guard = new ConnectionGuard(clients, timeouts);
+        guard = new ConnectionGuard(clients, timeouts, this::scheduleSweep);
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 2, 10_000);
         threads.setName("http");
         threads.setDaemon(true);
@@ -102,7 +107,17 @@ public final class HttpServer implements AutoCloseable {
             return true;
         });
         run(jetty::start);
-        Future<?> _ = sweeper.scheduleWithFixedDelay(guard::closeOverdue, 0, SWEEP.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void scheduleSweep() {
+        if (isSweepScheduled.compareAndSet(false, true)) {
+            Future<?> _ = sweeper.schedule(this::sweep, SWEEP.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void sweep() {
+        isSweepScheduled.set(false);
+        guard.closeOverdue();
     }
 
     private void answer(

@@ -51,6 +51,8 @@ public final class NodeReconciler {
 
     private final ManagedHost managedHost;
     private final EtcPve etcPve;
+    private final RootPasswordChanges password;
+    private final QdeviceCertificateSync qdevice;
     private final BackgroundJob rolling;
     private final OperatorConsole log;
     private final Map<String, String> complaints = new HashMap<>();
@@ -64,6 +66,8 @@ public final class NodeReconciler {
         this.rolling = rolling;
         this.managedHost = managedHost;
         this.etcPve = managedHost.etcPve();
+        this.password = new RootPasswordChanges(managedHost);
+        this.qdevice = new QdeviceCertificateSync(managedHost);
         this.log = log;
         sweptAtNanos = managedHost.time().nanoTime();
         certificateCheckedAtNanos = sweptAtNanos;
@@ -88,17 +92,13 @@ public final class NodeReconciler {
             certificateCheckedAtNanos = managedHost.time().nanoTime();
             attempt("renewing this node's certificate", this::renewCertificate);
         }
-        attempt("publishing the change of root's password", new RootPasswordChanges(managedHost)::publish);
+        attempt("publishing the change of root's password", password::publish);
         attempt(
                 "releasing leftover cluster locks",
                 () -> ifFree(
                         !ClusterWideLock.noted(managedHost).isEmpty() && etcPve.isQuorate(),
                         () -> ClusterWideLock.releaseAll(managedHost, log)));
-        attempt(
-                "setting up the QDevice",
-                () -> ifFree(
-                        new QdeviceCertificateSync(managedHost).isBehind(),
-                        () -> new QdeviceCertificateSync(managedHost).follow(log)));
+        attempt("setting up the QDevice", () -> ifFree(qdevice.isBehind(), () -> qdevice.follow(log)));
         InheritedSshKeys inherited = new InheritedSshKeys(managedHost);
         attempt(
                 "linking root's ssh keys to the cluster's list",
@@ -146,9 +146,9 @@ public final class NodeReconciler {
      */
     private boolean lacksCertificate() throws IOException {
         return !managedHost.hasPveproxy()
+                && !etcPve.isInCluster()
                 && !managedHost.files().exists(new ClusterCertificates(managedHost).served(managedHost.name()))
-                && etcPve.isQuorate()
-                && !etcPve.isInCluster();
+                && etcPve.isQuorate();
     }
 
     private void watchPendingJoin() throws IOException {

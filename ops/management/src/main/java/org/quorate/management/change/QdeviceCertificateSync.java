@@ -2,6 +2,7 @@ package org.quorate.management.change;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.OptionalInt;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
@@ -37,6 +38,9 @@ public final class QdeviceCertificateSync {
     private final ManagedHost managedHost;
     private final FileAccess files;
     private final EtcPve etcPve;
+
+    /** The last corosync.conf that had no QDevice, which a caller that polls need not parse again. */
+    private byte[] confWithoutDevice = {};
 
     public QdeviceCertificateSync(ManagedHost managedHost) {
         this.managedHost = managedHost;
@@ -77,9 +81,13 @@ public final class QdeviceCertificateSync {
      * known.
      */
     private OptionalInt servers() throws IOException {
-        EditableCorosyncConf own = EditableCorosyncConf.parse(
-                StandardPaths.COROSYNC_CONF.toString(), files.bytes(StandardPaths.COROSYNC_CONF));
+        byte[] content = files.bytes(StandardPaths.COROSYNC_CONF);
+        if (Arrays.equals(content, confWithoutDevice)) {
+            return OptionalInt.of(0);
+        }
+        EditableCorosyncConf own = EditableCorosyncConf.parse(StandardPaths.COROSYNC_CONF.toString(), content);
         if (!own.hasQuorumDevice()) {
+            confWithoutDevice = content;
             return OptionalInt.of(0);
         }
         // A node that was offline receives corosync.conf before the rest of /etc/pve.

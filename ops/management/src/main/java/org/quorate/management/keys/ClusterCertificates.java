@@ -68,11 +68,16 @@ public final class ClusterCertificates {
      * precedence. The key is in the same directory.
      */
     public Path served(String node) throws IOException {
-        Path own = EtcPve.NODES.resolve(node).resolve("pveproxy-ssl.pem");
+        Path own = customCertificate(node);
         return files.exists(own) ? own : nodeCertificate(node);
     }
 
-    static Path nodeCertificate(String node) {
+    /** Returns where the operator may put a certificate, which is then served in place of the cluster's. */
+    public static Path customCertificate(String node) {
+        return EtcPve.NODES.resolve(node).resolve("pveproxy-ssl.pem");
+    }
+
+    public static Path nodeCertificate(String node) {
         return EtcPve.NODES.resolve(node).resolve("pve-ssl.pem");
     }
 

@@ -3,7 +3,8 @@ package org.quorate.management.keys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.Arrays;
+import java.util.regex.Pattern;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
@@ -21,6 +22,7 @@ public final class RootPasswordChanges {
     private static final Path LOCAL = Path.of("/var/lib/quorate/root-password");
 
     private static final Path SHADOW = Path.of("/etc/shadow");
+    private static final Pattern SECONDS = Pattern.compile("[0-9]{1,12}");
 
     /** Covers the difference between the clocks of the nodes, and the delay until all know of a change. */
     private static final int MARGIN_SECONDS = 5;
@@ -29,6 +31,8 @@ public final class RootPasswordChanges {
 
     private final ManagedHost managedHost;
     private final FileAccess files;
+    private byte[] lastShadow = {};
+    private String lastHash = "";
 
     public RootPasswordChanges(ManagedHost managedHost) {
         this.managedHost = managedHost;
@@ -66,14 +70,10 @@ public final class RootPasswordChanges {
     /** Returns the time of the last change, or 0 if none was ever seen. */
     private long localChange() throws IOException {
         synchronized (RootPasswordChanges.class) {
-            Optional<String> entry = files.text(SHADOW)
-                    .lines()
-                    .filter(line -> line.startsWith("root:"))
-                    .findFirst();
-            if (entry.isEmpty()) {
+            String hash = hashOfEntry();
+            if (hash.isEmpty()) {
                 return 0;
             }
-            String hash = Secrets.sha256(entry.get().getBytes(SurrogateEscape.CHARSET));
             String[] known = files.text(LOCAL).split(" ", 2);
             if (known[0].equals(hash) && known.length == 2) {
                 return seconds(known[1]);
@@ -85,7 +85,22 @@ public final class RootPasswordChanges {
         }
     }
 
+    /** Returns the hash of root's entry, which is empty if there is none. The agent polls, so an unchanged file is not parsed again. */
+    private String hashOfEntry() throws IOException {
+        byte[] shadow = files.bytes(SHADOW);
+        if (!Arrays.equals(shadow, lastShadow)) {
+            lastHash = SurrogateEscape.decode(shadow)
+                    .lines()
+                    .filter(line -> line.startsWith("root:"))
+                    .findFirst()
+                    .map(entry -> Secrets.sha256(entry.getBytes(SurrogateEscape.CHARSET)))
+                    .orElse("");
+            lastShadow = shadow;
+        }
+        return lastHash;
+    }
+
     private static long seconds(String text) {
-        return text.strip().matches("[0-9]{1,12}") ? Long.parseLong(text.strip()) : 0;
+        return SECONDS.matcher(text.strip()).matches() ? Long.parseLong(text.strip()) : 0;
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
@@ -32,6 +33,9 @@ final class LinuxFiles implements FileAccess {
     public Optional<Status> status(Path path, boolean followsLinks) throws IOException {
         PosixFileAttributes found;
         try {
+            if (followsLinks && isMissing(path)) {
+                return Optional.empty();
+            }
             found = followsLinks
                     ? Files.readAttributes(path, PosixFileAttributes.class)
                     : Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
@@ -57,6 +61,11 @@ final class LinuxFiles implements FileAccess {
                 .anyMatch(errno -> Errno.localizedText(errno).equals(reason));
     }
 
+    /** The agent polls for many files that rarely exist, and the exception for a missing one costs more than this extra call. */
+    private static boolean isMissing(Path path) throws IOException {
+        return path.getFileSystem().provider().readAttributesIfExists(path, BasicFileAttributes.class) == null;
+    }
+
     private static Type typeOf(PosixFileAttributes found) {
         if (found.isRegularFile()) {
             return Type.FILE;
@@ -70,6 +79,11 @@ final class LinuxFiles implements FileAccess {
     @Override
     public byte[] read(Path file) throws IOException {
         return Files.readAllBytes(file);
+    }
+
+    @Override
+    public byte[] bytes(Path file) throws IOException {
+        return isMissing(file) ? new byte[0] : FileAccess.super.bytes(file);
     }
 
     @Override
