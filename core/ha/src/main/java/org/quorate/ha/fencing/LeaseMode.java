@@ -68,6 +68,9 @@ public final class LeaseMode {
     /** The nodes whose extensions the last update has seen. */
     private Set<String> current = Set.of();
 
+    /** The nodes whose reports the last update has left out. */
+    private Set<String> skipped = Set.of();
+
     public LeaseMode(HaEnvironment env) {
         this.env = env;
     }
@@ -79,6 +82,12 @@ public final class LeaseMode {
 
     /** Reads the files and asks the guard. The daemon calls this at the start of each round. What cannot be read stays as it was. */
     public void update() {
+        updateExcept(Set.of());
+    }
+
+    /** Does the same without reading the reports of these nodes. No expiry of their leases can be proven until they are read again. */
+    public void updateExcept(Set<String> unread) {
+        skipped = unread;
         if (!env.policy().demandsProof()) {
             return;
         }
@@ -88,7 +97,9 @@ public final class LeaseMode {
         Set<String> read = new HashSet<>();
         reports.keySet().retainAll(nodes);
         if (readSettings()) {
-            nodes.stream().filter(this::readReport).forEach(read::add);
+            nodes.stream()
+                    .filter(node -> !skipped.contains(node) && readReport(node))
+                    .forEach(read::add);
         }
         isMixed = !isPossible() || members.isEmpty() || !members.stream().allMatch(this::hasGuard);
         Optional<GuardStatus> after = query();
@@ -148,6 +159,18 @@ public final class LeaseMode {
     /** Returns the node's lrm_status as of the last update that could read it. */
     public LrmStatus reportOf(String node) {
         return lastReport(node).status();
+    }
+
+    /** Does the same, but reads the file now if the last update has left it out. */
+    public LrmStatus currentReportOf(String node) {
+        if (skipped.contains(node)) {
+            boolean _ = readReport(node);
+        }
+        return reportOf(node);
+    }
+
+    public boolean hasSkippedReports() {
+        return !skipped.isEmpty();
     }
 
     private Optional<LeaseReport> leaseOf(String node) {
@@ -236,6 +259,11 @@ public final class LeaseMode {
         return !isMixed && roster != null;
     }
 
+    /** Returns how long the ring can stall while it evicts a node, or 0 if that is not known. */
+    public long stallMillis() {
+        return roster == null ? 0 : roster.stallMillis();
+    }
+
     public boolean hasDevice() {
         return roster != null && roster.deviceVotes() > 0;
     }
@@ -297,6 +325,12 @@ public final class LeaseMode {
     /** Returns whether {@link #newest} includes what the node's guard knows. */
     public boolean isInforming(String node) {
         return isAmong(node, own -> own.peers().informing());
+    }
+
+    /** Returns whether that holds for all other nodes in the ring. */
+    public boolean areAllPresentInforming() {
+        return env.view().members().entrySet().stream()
+                .allMatch(node -> !node.getValue() || node.getKey().equals(env.node()) || isInforming(node.getKey()));
     }
 
     /** Returns whether {@link #newest} includes what a member of every earlier majority has seen. */

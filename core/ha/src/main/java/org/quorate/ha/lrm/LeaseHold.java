@@ -53,6 +53,7 @@ final class LeaseHold {
     private final LocalServices services;
     private final RejoinGate gate;
     private final StatusReader statuses;
+    private final ReportSelection reports;
 
     /** The guard's last answer. It stays while the guard is being upgraded. */
     private @Nullable GuardStatus known;
@@ -75,11 +76,27 @@ final class LeaseHold {
         this.leases = leases;
         this.services = services;
         this.gate = gate;
+        reports = new ReportSelection(env, leases, gate);
     }
 
     /** Brings the guard up to date with the configuration. The LRM calls this at the start of each round. */
     void update() {
-        leases.update();
+        updateExcept(reports.skippable());
+        if (!leases.areAllPresentInforming()) {
+            // The selection went by the guard's previous answer.
+            readSkippedReports();
+        }
+    }
+
+    /** Completes the last update. */
+    void readSkippedReports() {
+        if (leases.hasSkippedReports()) {
+            updateExcept(Set.of());
+        }
+    }
+
+    private void updateExcept(Set<String> skipped) {
+        leases.updateExcept(skipped);
         leases.guard().ifPresent(this::note);
         if (leases.guard().isEmpty()) {
             return;
@@ -314,6 +331,16 @@ final class LeaseHold {
             throw new HaException("the guard has lost its lease, or is still killing a frozen service");
         }
         registered = list;
+    }
+
+    /** Returns whether the guards alone keep the lease alive, under which the services of this status run already. */
+    boolean covers(ManagerStatus status) {
+        return isRunning()
+                && !needsExtension()
+                && leases.areAllPresentInforming()
+                && status.masterNode != null
+                && services(status, _ -> true).equals(registered)
+                && isAccepted(new GuardRequest.Update(registered));
     }
 
     /** Returns whether the guard answers for every service that may run here by this status. */

@@ -39,6 +39,11 @@ final class LeaseProtection {
      * @throws HaException with any other obstacle
      */
     boolean renew() {
+        if (!lease.isRunning()) {
+            // A node that goes back to Proxmox's manager waits only for the leases that it sees, so no new one may
+            // begin.
+            lease.readSkippedReports();
+        }
         if (!lease.isWanted()) {
             bridge();
             return false;
@@ -48,6 +53,9 @@ final class LeaseProtection {
         OptionalLong since = lease.acquire(this::extend);
         if (since.isEmpty()) {
             return false;
+        }
+        if (continuesUnchanged()) {
+            return true;
         }
         StatusReader.Reading reading = publisher.writeAndRead();
         if (!reading.isBinding()) {
@@ -66,6 +74,18 @@ final class LeaseProtection {
             lease.configure(true);
         }
         return true;
+    }
+
+    /**
+     * A guard that still runs the services has had the lease ever since the barrier that let them run, so nobody can have taken them over.
+     * Another barrier would prove nothing more.
+     */
+    private boolean continuesUnchanged() {
+        if (lease.promise() != GuardState.LEASED || !publisher.hasLastWritten(GuardState.LEASED)) {
+            return false;
+        }
+        StatusReader.Reading reading = publisher.requireNoFenceRequest();
+        return reading.isBinding() && lease.covers(reading.status());
     }
 
     /** The change to a lock can take a while, and the services depend on the lease until then. */

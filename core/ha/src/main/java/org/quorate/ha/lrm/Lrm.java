@@ -336,7 +336,7 @@ public final class Lrm implements LrmDaemon {
         try {
             publisher.write();
             if (state != LrmState.LOST_AGENT_LOCK && !reading.isOutdated()) {
-                lease.reportProgress(status, reading.status().awaitedNodes(leases::reportOf));
+                lease.reportProgress(status, reading.status().awaitedNodes(leases::currentReportOf));
             }
             return true;
         } catch (HaException failure) {

@@ -37,6 +37,7 @@ final class StatusPublisher {
 
     private boolean promisedReset;
     private boolean hasWritten;
+    private boolean hasLastWriteSucceeded;
 
     StatusPublisher(
             HaEnvironment env,
@@ -70,6 +71,11 @@ final class StatusPublisher {
         return hasWritten;
     }
 
+    /** Returns whether the last write has succeeded and has published this promise, which the next one would repeat. */
+    boolean hasLastWritten(GuardState state) {
+        return hasLastWriteSucceeded && published == state && isPublished();
+    }
+
     /** Returns whether a master may still read {@code armed}, and take the node for reset after the bound. */
     boolean hasPromisedReset() {
         return promisedReset;
@@ -87,6 +93,7 @@ final class StatusPublisher {
     }
 
     void write() {
+        hasLastWriteSucceeded = false;
         if (!hasWritten && lease.protectsServices()) {
             // The guard has kept the promise of the previous LRM.
             intended = lease.promise();
@@ -112,6 +119,7 @@ final class StatusPublisher {
                 "the previous LRM died with its watchdog open, so the node is about to be reset");
         env.store().writeLrmStatus(env.node(), status.apply(report));
         hasWritten = true;
+        hasLastWriteSucceeded = true;
         // A write in a minority with lowered votes never reaches the master of the majority, so it changes no promise.
         boolean changes = state != published || (promisedReset && state != GuardState.ARMED);
         if (changes && authority.isHeld(env.view().votes())) {

@@ -58,6 +58,7 @@ public final class FakeCluster {
     public int tickMillis = 1000;
 
     public int writes;
+    Runnable beforeTick = () -> {};
     public Runnable afterWrite = () -> {};
     public LoadFigures figures = LoadFigures.NONE;
     public @Nullable Roster roster;
@@ -145,6 +146,7 @@ public final class FakeCluster {
 
     public void run(int seconds) {
         for (int i = 0; i < seconds * 1000 / tickMillis; i++) {
+            beforeTick.run();
             nodes.values().forEach(FakeNode::tick);
             nowMillis += tickMillis;
         }

@@ -82,6 +82,14 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     /** The CPU time of the slowest round of this node's CRM. */
     public long slowestCrmRoundNanos;
 
+    public boolean isLeavingLeases;
+    public FileTraffic crmTraffic = new FileTraffic();
+    public FileTraffic lrmTraffic = new FileTraffic();
+    GuardLink guardLink = GuardLink.NONE;
+
+    /** The counts of the daemon that runs now. */
+    private FileTraffic traffic = crmTraffic;
+
     private final FakeCluster cluster;
     private final String name;
     private final HaPolicy policy;
@@ -109,6 +117,16 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
         return name + "-" + boots;
     }
 
+    @Override
+    public boolean isLeavingLeases() {
+        return isLeavingLeases;
+    }
+
+    @Override
+    public String newSecret() {
+        return "secret".repeat(6);
+    }
+
     public void boot() {
         boots++;
         powered = true;
@@ -118,8 +136,8 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
     public void startDaemons() {
         exit = null;
-        crm = new Crm(environment(1, GuardLink.NONE));
-        lrm = LrmDaemon.of(environment(2, GuardLink.NONE), this, new InlineWorkers());
+        crm = new Crm(environment(1, guardLink));
+        lrm = LrmDaemon.of(environment(2, guardLink), this, new InlineWorkers());
     }
 
     /** Kills the daemons of a node that is not the master, while its LRM has the watchdog open. */
@@ -159,14 +177,18 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     void tick() {
         long now = cluster.nowMillis;
         if (crm != null && now - crmPolledAt >= crm.pollMillis()) {
+            traffic = crmTraffic;
             crmPolledAt = now;
             crmDue = crm.isRoundDue() ? now : crmDue;
         }
         if (lrm != null && now - lrmPolledAt >= lrm.pollMillis()) {
+            traffic = lrmTraffic;
             lrmPolledAt = now;
             lrmDue = lrm.isRoundDue() ? now : lrmDue;
         }
         if (crm != null && now >= crmDue) {
+            traffic = crmTraffic;
+            traffic.rounds++;
             long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
             crmDue = now + Math.max(HaTimes.IDLE_ROUND, crm.round());
             slowestCrmRoundNanos = Math.max(
@@ -179,6 +201,8 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
             }
         }
         if (lrm != null && now >= lrmDue) {
+            traffic = lrmTraffic;
+            traffic.rounds++;
             lrmDue = now + lrm.round();
             awaitsReadiness = false;
             if (lrm.hasEnded()) {
@@ -239,6 +263,11 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
                 this);
     }
 
+    private void change(boolean permitted) {
+        traffic.changes++;
+        require(permitted);
+    }
+
     private void require(boolean permitted) {
         if (!permitted || !isQuorate()) {
             throw new HaException("Permission denied");
@@ -250,19 +279,22 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
         if (!isMounted) {
             throw new HaException("the cluster file system is not mounted");
         }
+        traffic.reads++;
+        traffic.reportReads += path.endsWith("/lrm_status") ? 1 : 0;
         return cluster.read(path);
     }
 
     @Override
     public void write(String path, String content) {
-        require(!writesFail);
+        change(!writesFail);
+        traffic.writes++;
         assertThat(content.length()).as("size of %s", path).isLessThanOrEqualTo(1 << 20);
         cluster.write(path, content);
     }
 
     @Override
     public void rename(String from, String to) {
-        require(cluster.files.containsKey(from));
+        change(cluster.files.containsKey(from));
         cluster.write(to, requireNonNull(cluster.files.remove(from)));
         Matcher guest = GUEST_FILE.matcher(to);
         if (guest.matches()) {
@@ -272,20 +304,21 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
     @Override
     public void delete(String path) {
-        require(true);
+        change(true);
         cluster.files.remove(path);
         cluster.directories.remove(path);
     }
 
     @Override
     public boolean createDirectory(String path) {
-        require(true);
+        change(true);
         return cluster.directories.putIfAbsent(path, new FakeCluster.Directory(name, epochSeconds(), cluster.nowMillis))
                 == null;
     }
 
     @Override
     public OptionalLong modificationTime(String path) {
+        traffic.stats++;
         if (cluster.files.containsKey(path)) {
             return OptionalLong.of(cluster.writtenAtSeconds.getOrDefault(path, 0L));
         }
@@ -295,7 +328,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
     @Override
     public void setModificationTime(String path, long seconds) {
-        require(cluster.directories.containsKey(path));
+        change(cluster.directories.containsKey(path));
         FakeCluster.Directory lock = requireNonNull(cluster.directories.get(path));
         if (seconds == 0
                 && (cluster.locksExpireAtOnce || cluster.nowMillis - lock.renewedAtMillis() > HaTimes.LOCK_LIFETIME)) {
