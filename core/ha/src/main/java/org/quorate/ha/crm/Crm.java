@@ -220,7 +220,7 @@ public final class Crm {
             enter(State.SLAVE);
         } else {
             succession.removeLockOfLostMaster();
-            if (lock.take() != Locks.Outcome.REFUSED) {
+            if (!succession.awaitsEviction() && lock.take() != Locks.Outcome.REFUSED) {
                 becomeMaster();
             } else {
                 enter(State.SLAVE);

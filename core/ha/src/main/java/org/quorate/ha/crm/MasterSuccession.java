@@ -2,6 +2,7 @@ package org.quorate.ha.crm;
 
 import java.util.List;
 import org.quorate.ha.HaException;
+import org.quorate.ha.HaTimes;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.LockWatch;
 import org.quorate.ha.fencing.PartitionAuthority;
@@ -15,7 +16,7 @@ import org.quorate.ha.status.ManagerStatus;
  * then changes nothing but manager_status, and cannot write that once another CRM has claimed the term.
  */
 final class MasterSuccession {
-    /** A master renews its lock every 10 s, and the ring may stall for 15 s. */
+    /** A master renews its lock every 10 s, and a small ring may stall for 15 s. */
     private static final long SILENCE_MILLIS = 30_000;
 
     /** Each further CRM waits this much longer, so that two rarely replace each other. */
@@ -58,6 +59,36 @@ final class MasterSuccession {
         }
     }
 
+    /**
+     * No master can renew its lock while the ring evicts a node. If that counted as silence, all CRMs of a large cluster would replace
+     * the master, and then each other, just when it is needed.
+     */
+    private long silenceMillis() {
+        boolean mayStall = env.view().members().keySet().stream()
+                .anyMatch(node -> !node.equals(env.node()) && !leases.isHeard(node));
+        return Math.max(SILENCE_MILLIS, mayStall ? HaTimes.ROUND + leases.stallMillis() + HaTimes.IDLE_ROUND : 0);
+    }
+
+    /**
+     * Returns whether a stall of the ring may be why the lock looks abandoned. A CRM that asked for it would still be repeating its
+     * request when its turn comes to replace the master.
+     */
+    boolean awaitsEviction() {
+        if (!leases.isOn() || silenceMillis() <= HaTimes.RESET_BOUND) {
+            return false;
+        }
+        try {
+            long age =
+                    env.clock().monotonicMillis() - locks.observe(Locks.MASTER).sinceMillis();
+            return age >= HaTimes.RESET_BOUND
+                    && age < silenceMillis()
+                    && !env.store().readTermHolder().orElse("").equals(env.node());
+        } catch (HaException unreadable) {
+            // The attempt to take the lock reports this.
+            return false;
+        }
+    }
+
     private boolean isDue() {
         ManagerStatus status = env.store().readManagerStatus();
         // The term names a new master before its first status does.
@@ -66,7 +97,7 @@ final class MasterSuccession {
         long now = env.clock().monotonicMillis();
         boolean isLost = master.equals(env.node())
                 || !env.view().isPresent(master)
-                || now - lock.sinceMillis() >= SILENCE_MILLIS;
+                || now - lock.sinceMillis() >= silenceMillis();
         if (!isLost || lock.stamp().isEmpty() || !status.isMasterReplaceable()) {
             lostSince = Long.MAX_VALUE;
             return false;

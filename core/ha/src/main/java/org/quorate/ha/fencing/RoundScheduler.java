@@ -25,7 +25,7 @@ public final class RoundScheduler {
     /** What a failover takes after the lease has ended. */
     private static final long AFTERMATH_MILLIS = 15_000;
 
-    /** The ring evicts a silent node within this time, after which a master may have to be replaced. */
+    /** A small ring evicts a silent node within this time, after which a master may have to be replaced. */
     private static final long EVICTION_MILLIS = 10_000;
 
     /** The rounds become short this long before the lease of an absent node ends. */
@@ -41,6 +41,7 @@ public final class RoundScheduler {
     private Set<Integer> heard = Set.of();
     private Set<Integer> renewing = Set.of();
     private long hurriedUntil;
+    private long evictionExpectedUntil;
     private long testimoniesExpectedUntil;
     private long roundBeganAt;
     private long servicePollMillis = Long.MAX_VALUE;
@@ -114,8 +115,15 @@ public final class RoundScheduler {
             boolean isLoss =
                     !guard.heard().containsAll(heard) || !guard.renewing().containsAll(renewing);
             hurriedUntil = Math.max(hurriedUntil, now + (isLoss ? lossMillis(guard) : 0) + AFTERMATH_MILLIS);
+            if (!guard.heard().containsAll(heard)) {
+                evictionExpectedUntil = now + leases.stallMillis();
+            }
             heard = guard.heard();
             renewing = guard.renewing();
+        }
+        if (now < evictionExpectedUntil && dependsOnFiles()) {
+            // A large ring evicts the silent node long after its lease has ended.
+            hurry();
         }
         if (authority.needsReportsWithin(PRELUDE_MILLIS) && dependsOnFiles()) {
             // The master writes no new version during that wait, so the proof of an expiry can only begin after it.
