@@ -109,6 +109,10 @@ final class PromisedTimes {
     /** Returns the time from the loss of one node of a calm cluster until its services run elsewhere. */
     long failoverNanos() {
         int seconds = all.hasFenceDevices() && !areDevicesTested ? PATIENT : possible.last();
-        return seconds * SECOND + (seconds == PATIENT ? 0 : deviceNanos());
+        long evictionNanos = all.configurations().newest().roster().stallMillis() * MILLI;
+        // No failover begins before the ring has evicted the node. The manual allows half a second more for the rest.
+        long restNanos = Math.min(evictionNanos / 11, 3 * SECOND)
+                + (2_500 + 40L * all.members().size()) * MILLI;
+        return Math.max(seconds * SECOND + (seconds == PATIENT ? 0 : deviceNanos()), evictionNanos + restNanos);
     }
 }

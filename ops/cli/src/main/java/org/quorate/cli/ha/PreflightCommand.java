@@ -79,6 +79,9 @@ record PreflightCommand(
                         "The local cluster emulates its services, and its HA clock may run faster than these times.");
             }
         }
+        HaOverview.current(facts.proven())
+                .flatMap(HaOverview::missedFailoverTime)
+                .ifPresent(time -> console.warn("warning: " + time.warning()));
         return switch (result.map(Preflight::readiness).orElse(Readiness.READY)) {
             case READY -> 0;
             case UNKNOWN -> 1;

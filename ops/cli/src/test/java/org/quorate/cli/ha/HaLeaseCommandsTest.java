@@ -197,6 +197,49 @@ class HaLeaseCommandsTest {
         }
     }
 
+    private void configureRing(int nodes, String totem, String rest) throws IOException {
+        StringBuilder text = new StringBuilder("totem {\nversion: 2\n" + totem + "}\nnodelist {\n");
+        for (int id = 1; id <= nodes; id++) {
+            text.append("node {\nname: node%d\nnodeid: %d\nring0_addr: 10.0.0.%d\n}\n".formatted(id, id, id));
+        }
+        cluster.write("corosync.conf", text + "}\n" + rest);
+    }
+
+    @Test
+    void aRingThatOutgrowsTheFailoverTimeIsReportedWithItsCure() throws IOException {
+        String warning =
+                "A failover takes up to 33 s instead of 20 s, because the ring of 16 nodes needs 27 s to evict a node."
+                        + " Set 'consensus: 7200', 'token: 6000', 'token_coefficient: 0' in the totem section";
+        report("node1", NOW, "boot-node1", "");
+        configureRing(3, "", "");
+        assertThat(cluster.run("options --failover-time 20").err()).doesNotContain("A failover takes");
+
+        configureRing(16, "", "");
+        assertThat(cluster.output("status")).contains(warning);
+        assertThat(cluster.run("options --failover-time 20").err()).contains(warning);
+
+        configureRing(64, "consensus: 7200\ntoken: 6000\ntoken_coefficient: 0\n", "");
+        assertThat(cluster.output("status")).doesNotContain("A failover takes");
+    }
+
+    @Test
+    void theTimeThatAQdeviceAlwaysAddsIsNotBlamedOnTheRing() throws IOException {
+        String device = "quorum {\ndevice {\nmodel: net\n}\n}\n";
+        configureRing(2, "", device);
+        assertThat(cluster.run("options --failover-time 20").err()).doesNotContain("A failover takes");
+        configureRing(16, "", device);
+        assertThat(cluster.run("options --failover-time 20").err()).contains("47 s instead of 32 s", "'token: 5400'");
+    }
+
+    @Test
+    void aDamagedTimeoutIsNamedAndDoesNotFailTheCommand() throws IOException {
+        configureRing(3, "token: soon\n", "");
+        HaFixture.Result result = cluster.run("options --failover-time 20");
+
+        assertThat(result.err()).contains("cannot be checked: corosync.conf: totem.token is 'soon'");
+        assertThat(result.status()).isZero();
+    }
+
     private void report(String node, long timestamp, String boot, String lease) throws IOException {
         cluster.write(PveStore.lrmStatusPath(node), """
                 {"state": "active", "timestamp": %d,

@@ -2,6 +2,7 @@ package org.quorate.cli.ha;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.RespondingNode;
@@ -65,6 +67,29 @@ class PreflightCommandTest {
                 The services would survive the loss of any one node.
                 """);
         assertThat(result.status()).isZero();
+    }
+
+    @Test
+    void aSlowRingLengthensTheTimeAndGetsItsCure() throws IOException {
+        ObjectNode tree =
+                FactsJson.MAPPER.valueToTree(facts("", false, "\"guard\": {\"leased\": true, \"obstacle\": \"none\"}, ")
+                        .own()
+                        .facts());
+        tree.withObject("/ha/state").putObject("leases").put("failover_seconds", 20);
+        tree.withObject("/ring")
+                .set(
+                        "settings",
+                        FactsJson.MAPPER.valueToTree(
+                                new CorosyncSettings(Map.of("totem.token", "12100", "totem.consensus", "14520"))));
+        NodeFacts each = FactsJson.MAPPER.treeToValue(tree, NodeFacts.class);
+        cluster.facts = () -> new ClusterFacts(
+                new RespondingNode(1, "a", each),
+                List.of(new NodeQueryResult(1, "a", each, "", "", 0), new NodeQueryResult(2, "b", each, "", "", 0)),
+                null);
+        HaFixture.Result result = cluster.run("preflight");
+
+        assertThat(result.out()).contains("goes to b in about 33 s");
+        assertThat(result.err()).contains("33 s instead of 20 s", "'token: 6000'");
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.ha.lease.FailoverTime;
 
 /**
  * The most reliable copy of the HA state that any node has reported.
@@ -219,5 +220,27 @@ public record HaOverview(ClusterFacts cluster, RespondingNode source, HaClusterS
         return cluster.answers().stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst();
+    }
+
+    /** Returns the failover time if the cluster uses leases, and the ring's timeouts are too long for the setting. */
+    public Optional<FailoverTime> missedFailoverTime() {
+        return failoverTime().filter(time -> state.usesLeases() && !time.isMet());
+    }
+
+    /** Returns the failover time of a node with a lease, or nothing if the ring or the settings of leases are not known. */
+    public Optional<FailoverTime> failoverTime() {
+        HaLeaseFacts leases = state.leases();
+        if (leases == null) {
+            return Optional.empty();
+        }
+        return cluster.mainRing()
+                .map(RingFacts::settings)
+                .map(settings -> new FailoverTime(
+                        leases.failoverSeconds(),
+                        settings.nodes().size(),
+                        settings.number("totem.token"),
+                        settings.number("totem.consensus"),
+                        settings.number("totem.silence_timeout"),
+                        settings.hasDevice()));
     }
 }

@@ -16,9 +16,6 @@ import org.quorate.ha.lease.LeaseTimes;
 
 /** Forecasts whether and when the other nodes would take over from a lost one. */
 record TakeoverForecast(HaOverview ha, HaClusterState.Node lost) {
-    /** A QDevice lengthens a short lease by at least this time. */
-    private static final long QDEVICE_MS = 12_000;
-
     NodeLoss with(List<Failover> services) {
         List<Obstacle> obstacles = new ArrayList<>();
         quorum().ifPresent(obstacles::add);
@@ -99,14 +96,12 @@ record TakeoverForecast(HaOverview ha, HaClusterState.Node lost) {
         if (leases == null || !lost.hasGuard(HaGuardFacts::leased)) {
             return Math.max(lockMs, noticedMs + HaTimes.FENCE_DELAY + 2 * HaTimes.ROUND);
         }
-        long proofMs = 1000L * leases.failoverSeconds();
+        long takeoverMs = 1000 * ha.failoverTime().orElseThrow().seconds();
         if (LeaseTimes.isPatient(leases.failoverSeconds())) {
-            proofMs = isTwoNode() ? evictionMs + lockMs : proofMs;
-        } else if (ring().settings().hasDevice()) {
-            proofMs += Math.max(QDEVICE_MS, evictionMs);
-        } else if (!ha.silentPeersOf(lost).isEmpty()) {
-            proofMs += evictionMs + 2 * HaTimes.ROUND;
+            takeoverMs = isTwoNode() ? evictionMs + lockMs : takeoverMs;
+        } else if (!ring().settings().hasDevice() && !ha.silentPeersOf(lost).isEmpty()) {
+            takeoverMs = 1000L * leases.failoverSeconds() + evictionMs + 2 * HaTimes.ROUND;
         }
-        return Math.max(proofMs, noticedMs + HaTimes.IDLE_ROUND);
+        return awaitsManagerLock ? Math.max(takeoverMs, noticedMs + HaTimes.IDLE_ROUND) : takeoverMs;
     }
 }

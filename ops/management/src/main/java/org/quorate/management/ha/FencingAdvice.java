@@ -28,6 +28,9 @@ public final class FencingAdvice {
         report.unprobed().forEach(node -> warnings.add(unprobed(snapshot, node)));
         snapshot.nodesWithFenceDevice().forEach(node -> warnings.addAll(faultyDevices(snapshot, node)));
         closedPort(snapshot).ifPresent(warnings::add);
+        if (snapshot.lrms().keySet().stream().anyMatch(snapshot::isLeased)) {
+            snapshot.slowFailover().ifPresent(warnings::add);
+        }
         snapshot.lrms().keySet().forEach(node -> withoutWatchdog(snapshot, node).ifPresent(warnings::add));
         snapshot.lrms().keySet().forEach(node -> detached(snapshot, node).ifPresent(warnings::add));
         return warnings;

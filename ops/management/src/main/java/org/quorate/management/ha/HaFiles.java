@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ResourceOption;
+import org.quorate.ha.config.ClusterOptions;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.config.Rule;
 import org.quorate.ha.config.SectionFile;
@@ -271,7 +272,12 @@ final class HaFiles {
                         .filter(node -> isConfirmedOff(node, lrms.getOrDefault(node, LrmStatus.MISSING)))
                         .collect(Collectors.toSet()),
                 new ConfigurationReader(path -> host.files().read(path).orElse(""), _ -> {}).problems(),
-                members.isQuorate() ? StaleFiles.notice(host.pmxcfs()) : Optional.empty());
+                members.isQuorate() ? StaleFiles.notice(host.pmxcfs()) : Optional.empty(),
+                slowFailover(store.readOptions()));
+    }
+
+    Optional<String> slowFailover(ClusterOptions options) {
+        return FailoverAdvice.warning(host.files(), options);
     }
 
     /** The master remembers a renamed or removed node for an hour. That is of interest only while it has services. */

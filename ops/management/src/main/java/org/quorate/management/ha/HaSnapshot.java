@@ -23,6 +23,7 @@ import org.quorate.ha.status.ServiceEntry;
  * @param confirmedOff the absent nodes whose confirmation counts on this node
  * @param configProblems the lines of the configuration that cannot be read, and what the manager does about them
  * @param staleFiles for which nodes writes wait and how to end that, or nothing if they do not wait for newer files
+ * @param slowFailover the real failover time and its cure, or nothing if the ring's timeouts allow the one that is set
  */
 public record HaSnapshot(
         ClusterMembers members,
@@ -36,7 +37,8 @@ public record HaSnapshot(
         int leasePort,
         Set<String> confirmedOff,
         List<String> configProblems,
-        Optional<String> staleFiles) {
+        Optional<String> staleFiles,
+        Optional<String> slowFailover) {
     public LrmStatus lrm(String node) {
         return lrms.getOrDefault(node, LrmStatus.MISSING);
     }

@@ -47,6 +47,9 @@ record OptionOperations(HaFiles files, OperatorConsole console) {
             if (parameters.has("failover-time") && options.usesLeases() && !options.isPatient()) {
                 console.warn(cost(options.failoverSeconds()));
             }
+            if (parameters.has("failover-time")) {
+                files.slowFailover(options).ifPresent(text -> console.warn("warning: " + text));
+            }
         });
     }
 

@@ -36,7 +36,7 @@ class PreflightTest {
         assertThat(leased.secondsOf(leased.services().getFirst())).hasValue(27);
         assertThat(loss(ready().confAll("totem.token", "20000").confAll("totem.consensus", "24000"))
                         .seconds())
-                .hasValue(49);
+                .hasValue(51);
         assertThat(loss(FakeHaCluster.healthy()).seconds()).hasValue(130);
         assertThat(loss(FakeHaCluster.healthy().all(FakeHaCluster.STATE + "master", "pvhp3"))
                         .seconds()
