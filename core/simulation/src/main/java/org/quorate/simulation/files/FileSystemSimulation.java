@@ -59,6 +59,7 @@ public final class FileSystemSimulation implements SimulationObserver {
     private final HealthyProgress progress = new HealthyProgress(this);
     private final NoNeedlessWait waits = new NoNeedlessWait(this);
     private final WholeAppends appends = new WholeAppends();
+    private final AckIntegrity ackIntegrity = new AckIntegrity();
 
     /** The ring that each node's engine has installed last, whether or not its services have synchronized. */
     private final Map<Integer, RingId> rings = new HashMap<>();
@@ -350,6 +351,14 @@ public final class FileSystemSimulation implements SimulationObserver {
     }
 
     // ---- what machines and nodes do
+
+    void sentToTreeGroup(CpgProcessId sender, byte[] message) {
+        ackIntegrity.sent(sender, message);
+    }
+
+    void deliveredInTreeGroup(int receiver, CpgProcessId sender, byte[] message) {
+        note(ackIntegrity.delivered(receiver, sender, message));
+    }
 
     @Override
     public void onStart(SimulatedNode node) {

@@ -648,6 +648,9 @@ public final class SimulatedPmxcfsProcess {
                 System.arraycopy(message, PmxcfsMessage.STATE_HEADER, index, 0, index.length);
                 machine.store().announce(index);
             }
+            if (group == PmxcfsGroup.DCDB) {
+                machine.all().sentToTreeGroup(id(), message);
+            }
             membership.outgoing.add(message);
             if (membership.isJoined && !membership.isSending) {
                 membership.isSending = true;
@@ -766,6 +769,9 @@ public final class SimulatedPmxcfsProcess {
         Membership membership = clients.get(client);
         if (membership != null) {
             membership.eviction.delivered(message);
+            if (membership.group == PmxcfsGroup.DCDB) {
+                machine.all().deliveredInTreeGroup(nodeId(), sender, message);
+            }
             if (isEngineQuorate && membership.group == PmxcfsGroup.DCDB) {
                 quorateDeliveryNanos = machine.all().nowNanos();
                 membership.view.wasQuorate = true;
