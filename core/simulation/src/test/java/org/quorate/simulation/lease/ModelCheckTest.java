@@ -1,12 +1,6 @@
 package org.quorate.simulation.lease;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -15,17 +9,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.simulation.ShardPart;
+import org.quorate.simulation.Spin;
 
-/** Has Spin search all states of the Promela models. */
+/** Has Spin search all states of the Promela models of HA. */
 @Tag("soak")
 class ModelCheckTest {
-    private static final Path MODELS = Path.of("src/test/resources/models");
-
     @BeforeAll
     static void needsSpin() {
-        assumeTrue(
-                Stream.of("spin", "gcc").allMatch(name -> Files.isExecutable(Path.of("/usr/bin", name))),
-                "the packages spin and gcc are needed");
+        Spin.assumeInstalled();
     }
 
     static Stream<String> models() {
@@ -35,11 +26,7 @@ class ModelCheckTest {
     @ParameterizedTest
     @MethodSource("models")
     void noStateViolatesTheModel(String model, @TempDir Path work) throws Exception {
-        String report = search(model, "UNBROKEN", work);
-        assertThat(report).contains("errors: 0").doesNotContain("Search not completed", "depth too small");
-        report.lines()
-                .filter(line -> line.contains("states, stored"))
-                .forEach(line -> System.out.println(model + line));
+        Spin.assertHolds(work, model);
     }
 
     static Stream<Arguments> switches() {
@@ -82,32 +69,6 @@ class ModelCheckTest {
     @ParameterizedTest
     @MethodSource("switches")
     void aSwitchGivesACounterexample(String model, String name, @TempDir Path work) throws Exception {
-        assertThat(search(model, name, work)).contains("assertion violated", "errors: 1");
-    }
-
-    private static String search(String model, String name, Path work) throws IOException, InterruptedException {
-        Files.copy(MODELS.resolve(model), work.resolve(model));
-        String _ = run(work, "spin", "-D" + name, "-a", model);
-        String _ = run(work, "gcc", "-O1", "-w", "-DSAFETY", "-DNOREDUCE", "-DMEMLIM=2000", "-o", "pan", "pan.c");
-        return run(work, work.resolve("pan").toString(), "-m2000000", "-w24", "-n");
-    }
-
-    private static String run(Path work, String... command) throws IOException, InterruptedException {
-        Path log = work.resolve("output");
-        Process process = new ProcessBuilder(command)
-                .directory(work.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(15, TimeUnit.MINUTES))
-                    .as("%s ends", command[0])
-                    .isTrue();
-        } finally {
-            process.destroyForcibly();
-        }
-        String output = Files.readString(log);
-        assertThat(process.exitValue()).as("%s: %s", command[0], output).isZero();
-        return output;
+        Spin.assertViolated(work, model, name);
     }
 }
