@@ -83,7 +83,9 @@ public final class WalRecordBuilder {
     /** Returns the record of a change that is about to be made. */
     public ChangeRecord record(Change change, ChangeRecord.Kind kind) {
         Map<Long, Entry> written = new HashMap<>();
-        change.written().forEach(entry -> written.put(entry.inode(), entry));
+        for (Entry entry : change.written()) {
+            written.put(entry.inode(), entry);
+        }
         List<ChangeRecord.Image> images = new ArrayList<>();
         List<ChangeRecord.Removed> removed = new ArrayList<>();
         long imageBytes = 0;
@@ -142,8 +144,12 @@ public final class WalRecordBuilder {
 
     /** Updates the tracked entries after a change has been made and recorded. */
     public void made(Change change, ChangeRecord record) {
-        change.deleted().forEach(entries::remove);
-        change.written().forEach(entry -> entries.put(entry.inode(), entry));
+        for (long inode : change.deleted()) {
+            entries.remove(inode);
+        }
+        for (Entry entry : change.written()) {
+            entries.put(entry.inode(), entry);
+        }
         if (change.root() != null) {
             entries.put(Entry.ROOT_INODE, change.root());
         }
@@ -151,7 +157,9 @@ public final class WalRecordBuilder {
     }
 
     private void learn(ChangeRecord record) {
-        record.images().forEach(image -> told.add(image.inode()));
+        for (ChangeRecord.Image image : record.images()) {
+            told.add(image.inode());
+        }
         for (ChangeRecord.Written written : record.written()) {
             if (record.isStoredExchange()) {
                 if (written.content() == null) {

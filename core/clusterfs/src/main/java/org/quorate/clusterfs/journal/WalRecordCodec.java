@@ -1,14 +1,13 @@
 package org.quorate.clusterfs.journal;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.wire.Endian;
 import org.quorate.clusterfs.message.Decoded;
 import org.quorate.clusterfs.tree.ContentChange;
 import org.quorate.clusterfs.tree.EntryType;
@@ -58,40 +57,36 @@ final class WalRecordCodec {
     }
 
     static byte[] encode(ChangeRecord change) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.writeLong(change.tree().version());
-            out.writeInt(change.tree().writer());
-            out.writeInt(change.tree().mtime());
-            out.writeByte(change.rootType().number());
-            out.writeByte(flag(change.kind()));
-            out.writeInt(change.images().size());
-            for (ChangeRecord.Image image : change.images()) {
-                out.writeLong(image.inode());
-                write(out, image.path().bytes());
-                out.writeLong(image.version());
-                out.writeInt(image.writer());
-                out.writeInt(image.mtime());
-                write(out, image.content());
-            }
-            out.writeInt(change.removed().size());
-            for (ChangeRecord.Removed removed : change.removed()) {
-                out.writeLong(removed.inode());
-                write(out, removed.path().bytes());
-                out.writeByte(removed.type().number());
-                out.writeInt(removed.size());
-            }
-            out.writeInt(change.written().size());
-            for (ChangeRecord.Written written : change.written()) {
-                write(out, written);
-            }
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        Output out = new Output();
+        out.writeLong(change.tree().version());
+        out.writeInt(change.tree().writer());
+        out.writeInt(change.tree().mtime());
+        out.writeByte(change.rootType().number());
+        out.writeByte(flag(change.kind()));
+        out.writeInt(change.images().size());
+        for (ChangeRecord.Image image : change.images()) {
+            out.writeLong(image.inode());
+            out.writeSized(image.path().bytes());
+            out.writeLong(image.version());
+            out.writeInt(image.writer());
+            out.writeInt(image.mtime());
+            out.writeSized(image.content());
         }
-        return bytes.toByteArray();
+        out.writeInt(change.removed().size());
+        for (ChangeRecord.Removed removed : change.removed()) {
+            out.writeLong(removed.inode());
+            out.writeSized(removed.path().bytes());
+            out.writeByte(removed.type().number());
+            out.writeInt(removed.size());
+        }
+        out.writeInt(change.written().size());
+        for (ChangeRecord.Written written : change.written()) {
+            write(out, written);
+        }
+        return out.toByteArray();
     }
 
-    private static void write(DataOutputStream out, ChangeRecord.Written written) throws IOException {
+    private static void write(Output out, ChangeRecord.Written written) {
         out.writeLong(written.inode());
         out.writeLong(written.parent());
         out.writeLong(written.version());
@@ -99,25 +94,60 @@ final class WalRecordCodec {
         out.writeInt(written.mtime());
         out.writeByte(written.type().number());
         out.writeLong(written.before());
-        write(out, written.directory().bytes());
-        write(out, written.name().bytes());
+        out.writeSized(written.directory().bytes());
+        out.writeSized(written.name().bytes());
         out.writeInt(written.size());
         TreePath from = written.from();
         ContentChange content = written.content();
         out.writeByte((from == null ? 0 : MOVED) | (content == null ? 0 : CONTENT));
         if (from != null) {
-            write(out, from.bytes());
+            out.writeSized(from.bytes());
         }
         if (content != null) {
             out.writeInt(content.prefix());
             out.writeInt(content.suffix());
-            write(out, content.middle());
+            out.writeSized(content.middle());
         }
     }
 
-    private static void write(DataOutputStream out, byte[] bytes) throws IOException {
-        out.writeInt(bytes.length);
-        out.write(bytes);
+    /** Writes what a {@link DataInputStream} reads, without the lock that the JDK's streams take for each field. */
+    private static final class Output {
+        private byte[] bytes = new byte[256];
+        private int length;
+
+        private void reserve(int count) {
+            if (count > bytes.length - length) {
+                bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, Math.addExact(length, count)));
+            }
+        }
+
+        void writeByte(int value) {
+            reserve(1);
+            bytes[length++] = (byte) value;
+        }
+
+        void writeInt(int value) {
+            reserve(Integer.BYTES);
+            Endian.BIG.putInt(bytes, length, value);
+            length += Integer.BYTES;
+        }
+
+        void writeLong(long value) {
+            reserve(Long.BYTES);
+            Endian.BIG.putLong(bytes, length, value);
+            length += Long.BYTES;
+        }
+
+        void writeSized(byte[] value) {
+            writeInt(value.length);
+            reserve(value.length);
+            System.arraycopy(value, 0, bytes, length, value.length);
+            length += value.length;
+        }
+
+        byte[] toByteArray() {
+            return Arrays.copyOf(bytes, length);
+        }
     }
 
     static Decoded<ChangeRecord> decode(byte[] bytes) {

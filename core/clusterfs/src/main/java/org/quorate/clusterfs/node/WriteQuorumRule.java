@@ -1,6 +1,7 @@
 package org.quorate.clusterfs.node;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -159,19 +160,28 @@ public record WriteQuorumRule(
     }
 
     private long total() {
-        return votes.values().stream().mapToLong(Integer::longValue).sum();
+        long total = 0;
+        for (int each : votes.values()) {
+            total += each;
+        }
+        return total;
     }
 
     private static Set<Integer> nodeIds(List<CpgProcessId> members) {
-        return members.stream().map(CpgProcessId::nodeId).collect(Collectors.toSet());
+        Set<Integer> nodeIds = HashSet.newHashSet(members.size());
+        for (CpgProcessId member : members) {
+            nodeIds.add(member.nodeId());
+        }
+        return nodeIds;
     }
 
     /** Returns whether the nodes of these processes would be quorate by themselves. */
     public boolean holdsWith(List<CpgProcessId> members) {
-        return nodeIds(members).stream()
-                        .mapToInt(node -> votes.getOrDefault(node, DEFAULT))
-                        .sum()
-                >= needed;
+        return needed == 0
+                || nodeIds(members).stream()
+                                .mapToInt(node -> votes.getOrDefault(node, DEFAULT))
+                                .sum()
+                        >= needed;
     }
 
     /** Returns the voting nodes that run none of these processes, in ascending order. */

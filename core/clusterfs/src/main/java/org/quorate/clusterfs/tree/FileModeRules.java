@@ -26,7 +26,7 @@ public final class FileModeRules {
         return switch (type) {
             case DIRECTORY -> masked(path, quorate ? 0777 : READABLE, 0755);
             case FILE -> {
-                int script = OPENVZ_SCRIPT.matcher(path.base().toString()).matches() ? 0100 : 0;
+                int script = OPENVZ_SCRIPT.matcher(path.base().raw()).matches() ? 0100 : 0;
                 yield masked(path, (quorate ? 0666 : 0444) | script, 0750);
             }
         };

@@ -38,6 +38,11 @@ public final class FileName implements Comparable<FileName> {
         return raw.getBytes(ISO_8859_1);
     }
 
+    /** Returns the name with one character per byte. */
+    String raw() {
+        return raw;
+    }
+
     public int length() {
         return raw.length();
     }

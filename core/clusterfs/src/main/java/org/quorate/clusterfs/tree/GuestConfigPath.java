@@ -12,6 +12,9 @@ public record GuestConfigPath(long vmid, String node, GuestType type) {
 
     /** Parses a path. Returns null if it is not that of a guest's configuration. */
     public static @Nullable GuestConfigPath of(TreePath path) {
+        if (!path.raw().endsWith(".conf")) {
+            return null;
+        }
         Matcher matcher = PATH.matcher(path.raw());
         if (!matcher.matches()) {
             return null;

@@ -18,22 +18,21 @@ final class InodeTable {
     private final TreeMap<Long, Entry> entries = new TreeMap<>(Long::compareUnsigned);
 
     private final Map<Long, TreeMap<FileName, Entry>> directories = new HashMap<>();
+    private Entry root;
     private long bytes;
     private long memory;
 
     InodeTable(Entry root) {
+        this.root = root;
         entries.put(Entry.ROOT_INODE, root);
     }
 
     Entry root() {
-        Entry root = entries.get(Entry.ROOT_INODE);
-        if (root == null) {
-            throw new IllegalStateException("a tree without a root");
-        }
         return root;
     }
 
     void setRoot(Entry root) {
+        this.root = root;
         entries.put(Entry.ROOT_INODE, root);
     }
 
@@ -74,8 +73,14 @@ final class InodeTable {
 
     /** Adds an entry, or replaces the older entry with the same inode, which may have had another path. */
     void put(Entry entry) {
-        remove(entry.inode());
-        entries.put(entry.inode(), entry);
+        Entry before = entries.put(entry.inode(), entry);
+        if (before != null) {
+            bytes -= before.size();
+            memory -= before.memory();
+            if (before.parent() != entry.parent() || !before.name().equals(entry.name())) {
+                unlink(before);
+            }
+        }
         directories.computeIfAbsent(entry.parent(), inode -> new TreeMap<>()).put(entry.name(), entry);
         bytes += entry.size();
         memory += entry.memory();
@@ -88,6 +93,10 @@ final class InodeTable {
         }
         bytes -= entry.size();
         memory -= entry.memory();
+        unlink(entry);
+    }
+
+    private void unlink(Entry entry) {
         TreeMap<FileName, Entry> siblings = directories.get(entry.parent());
         if (siblings != null && siblings.remove(entry.name(), entry) && siblings.isEmpty()) {
             directories.remove(entry.parent());

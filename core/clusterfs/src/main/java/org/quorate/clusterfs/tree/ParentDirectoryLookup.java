@@ -10,14 +10,15 @@ import org.jspecify.annotations.Nullable;
  */
 record ParentDirectoryLookup(@Nullable Errno refusal, Entry directory) {
     static ParentDirectoryLookup of(TreeState state, TreePath path) {
-        Entry parent = state.find(path.parent());
+        TreePath directory = path.parent();
+        Entry parent = state.find(directory);
         if (parent == null) {
             return refused(state, Errno.ENOENT);
         }
         if (!parent.isDirectory()) {
             return refused(state, Errno.ENOTDIR);
         }
-        if (path.parent().raw().equals(".") && state.table().child(parent, path.base()) != null) {
+        if (directory.raw().equals(".") && state.table().child(parent, path.base()) != null) {
             // The path "./name" leads to no entry, so the callers would add a second one with that name.
             return refused(state, Errno.EEXIST);
         }

@@ -20,6 +20,9 @@ public final class TreePath {
     /** The path with one character per byte, as in {@link FileName}. */
     private final String raw;
 
+    /** The decoded path, computed on first use. Several threads may compute the same value. */
+    private @Nullable String text;
+
     private TreePath(String raw) {
         this.raw = raw;
     }
@@ -39,8 +42,7 @@ public final class TreePath {
 
     /** Returns this path with one more name appended. */
     public TreePath resolve(FileName name) {
-        String last = new String(name.bytes(), ISO_8859_1);
-        return new TreePath(raw.isEmpty() ? last : raw + "/" + last);
+        return new TreePath(raw.isEmpty() ? name.raw() : raw + "/" + name.raw());
     }
 
     /** Returns the non-empty components. The root, which may also be written {@code .}, has none. */
@@ -132,6 +134,11 @@ public final class TreePath {
     /** Decodes the path with {@link SurrogateEscape}, so that {@link #of(String)} restores it. */
     @Override
     public String toString() {
-        return SurrogateEscape.decode(bytes());
+        String known = text;
+        if (known == null) {
+            known = SurrogateEscape.decode(bytes());
+            text = known;
+        }
+        return known;
     }
 }

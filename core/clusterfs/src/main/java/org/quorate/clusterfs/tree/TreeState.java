@@ -122,10 +122,18 @@ final class TreeState {
             failToStore(e);
             return false;
         }
-        deleted.forEach(this::announce);
-        written.forEach(entry -> announce(entry.inode()));
-        deleted.forEach(table::remove);
-        written.forEach(table::put);
+        for (long inode : deleted) {
+            announce(inode);
+        }
+        for (Entry entry : written) {
+            announce(entry.inode());
+        }
+        for (long inode : deleted) {
+            table.remove(inode);
+        }
+        for (Entry entry : written) {
+            table.put(entry);
+        }
         if (root != null) {
             table.setRoot(root);
         }

@@ -409,7 +409,9 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
 
     private static void touched(Change change, Set<Long> inodes) {
         inodes.addAll(change.deleted());
-        change.written().forEach(entry -> inodes.add(entry.inode()));
+        for (Entry entry : change.written()) {
+            inodes.add(entry.inode());
+        }
         if (change.root() != null) {
             inodes.add(Entry.ROOT_INODE);
         }
