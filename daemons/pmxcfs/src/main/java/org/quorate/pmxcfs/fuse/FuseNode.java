@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.FileName;
 import org.quorate.clusterfs.tree.TreePath;
+import org.quorate.pmxcfs.files.Attributes;
 
 /**
  * A name that the kernel knows by a FUSE node ID. As in pmxcfs, it stands for whatever is at its path, whichever node
@@ -32,6 +33,10 @@ final class FuseNode {
     /** The entry whose change must invalidate {@link #copy}. */
     @Nullable
     Entry shown;
+
+    /** The attributes of {@link #shown}, which are invalidated with it. */
+    @Nullable
+    Attributes shownAttributes;
 
     /** Whether the name now refers to another node. */
     boolean isGone;

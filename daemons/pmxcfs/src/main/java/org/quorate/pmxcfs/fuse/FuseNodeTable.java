@@ -96,6 +96,7 @@ final class FuseNodeTable implements TreeWatcher {
             byInode.remove(node.shown.inode(), node);
         }
         node.shown = entry;
+        node.shownAttributes = null;
         if (entry != null) {
             byInode.put(entry.inode(), node);
         }

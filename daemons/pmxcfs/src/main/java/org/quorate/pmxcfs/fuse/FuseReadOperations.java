@@ -69,12 +69,20 @@ final class FuseReadOperations {
     /** Returns the node's attributes, or null if the entry that it stood for is no longer at its path. */
     @Nullable
     Attributes present(FuseNode node) {
-        TreePath path = node.path();
-        Attributes attributes = node.isGone ? null : files.attributes(path);
-        if (attributes == null || attributes.isDirectory() != node.isDirectory) {
+        if (node.isGone) {
             return null;
         }
-        nodes.show(node, files.entry(path));
+        Attributes attributes = node.shownAttributes;
+        if (attributes == null) {
+            TreePath path = node.path();
+            Entry entry = files.entry(path);
+            attributes = entry == null ? files.attributes(path) : files.attributes(path, entry);
+            if (attributes == null || attributes.isDirectory() != node.isDirectory) {
+                return null;
+            }
+            nodes.show(node, entry);
+            node.shownAttributes = entry == null ? null : attributes;
+        }
         return node.isHidden ? attributes.unlinked() : attributes;
     }
 
@@ -106,7 +114,7 @@ final class FuseReadOperations {
                 fuseReplies.attributes(request, node.id, files.attributes(node.path(), last), false);
             }
         } else if (mayLend && !node.isGenerated) {
-            node.copy.lend(request, attributes);
+            node.copy.lend(request, attributes, node.writers > 0);
         } else {
             fuseReplies.attributes(request, node.id, attributes, false);
         }
@@ -146,8 +154,11 @@ final class FuseReadOperations {
     void release(FuseRequest request, FuseNode node) {
         node.handles--;
         node.writers -= (request.handle() & WRITES) != 0 ? 1 : 0;
-        texts.remove(request.handle());
-        listings.remove(request.handle());
+        if (node.isGenerated) {
+            texts.remove(request.handle());
+        } else if (node.isDirectory) {
+            listings.remove(request.handle());
+        }
     }
 
     private @Nullable Entry content(FuseNode node) {

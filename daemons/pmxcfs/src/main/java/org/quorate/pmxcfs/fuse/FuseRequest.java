@@ -45,6 +45,14 @@ final class FuseRequest {
         return Endian.LITTLE.getInt(bytes, 4);
     }
 
+    /** Returns whether the reply usually has to wait for the cluster or the disk. */
+    boolean awaitsCommit() {
+        return switch (opcode()) {
+            case SETATTR, MKNOD, MKDIR, UNLINK, RMDIR, RENAME, WRITE, CREATE, FSYNC, FSYNCDIR -> true;
+            default -> false;
+        };
+    }
+
     /** Returns the ID that the reply must carry. */
     long unique() {
         return Endian.LITTLE.getLong(bytes, 8);
@@ -54,7 +62,7 @@ final class FuseRequest {
         return Endian.LITTLE.getLong(bytes, 16);
     }
 
-    /** Returns the ID of the calling thread. */
+    /** Returns the ID of the calling thread, or 0 if it is outside the PID namespace of this process. */
     int caller() {
         return Endian.LITTLE.getInt(bytes, 32);
     }

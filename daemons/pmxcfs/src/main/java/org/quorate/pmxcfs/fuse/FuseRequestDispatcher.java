@@ -64,12 +64,8 @@ final class FuseRequestDispatcher {
     }
 
     void onRequest(FuseRequest request) {
-        guarded(request, () -> sort(request));
-    }
-
-    private void guarded(FuseRequest request, Runnable work) {
         try {
-            work.run();
+            sort(request);
         } catch (ServiceStoppedException stopped) {
             fuseReplies.error(request, Errno.EIO);
         } catch (RuntimeException broken) {
@@ -79,15 +75,21 @@ final class FuseRequestDispatcher {
     }
 
     private void inTurn(FuseRequest request, Runnable work) {
-        files.service().takeTurn(() -> {
+        files.service().takeTurn(new Turn(request, work, fuseReplies));
+    }
+
+    /** The part of a request that needs the tree's lock. Under C1, creating a lambda would cost a call into the JVM. */
+    private record Turn(FuseRequest request, Runnable work, FuseReplies replies) implements Runnable {
+        @Override
+        public void run() {
             try {
                 work.run();
             } catch (RuntimeException broken) {
                 // Rethrowing stops the file system, whose state may be partly changed.
-                fuseReplies.error(request, Errno.EIO);
+                replies.error(request, Errno.EIO);
                 throw broken;
             }
-        });
+        }
     }
 
     private void sort(FuseRequest request) {

@@ -3,6 +3,7 @@ package org.quorate.pmxcfs.fuse;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.pmxcfs.owner.UninterruptibleJoin;
 import org.quorate.posix.Errno;
@@ -44,20 +45,11 @@ final class FuseSession implements AutoCloseable {
         return this;
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // The thread yields because the caller may be waiting for this same CPU.
     private void run() {
         try {
-            long lastNanos = System.nanoTime();
             while (!stopping) {
-                byte[] request = device.read();
-                if (request != null) {
-                    calls.onRequest(new FuseRequest(request));
-                    lastNanos = System.nanoTime();
-                } else if (System.nanoTime() - lastNanos < LINGER_NANOS) {
-                    Thread.yield();
-                } else {
-                    long _ = Poll.await(device.fd(), Epoll.IN, end.fd(), Epoll.IN, -1);
-                }
+                long _ = Poll.await(device.fd(), Epoll.IN, end.fd(), Epoll.IN, -1);
+                serveBurst();
             }
         } catch (PosixException e) {
             if (e.errno() != Errno.ENODEV) {
@@ -68,6 +60,28 @@ final class FuseSession implements AutoCloseable {
                 device.close();
             }
         }
+    }
+
+    /** Serves requests until they pause, or until one waits for a commit, which needs the CPU that polling would use. */
+    private void serveBurst() throws PosixException {
+        FuseRequest request;
+        do {
+            request = nextRequest();
+            if (request != null) {
+                calls.onRequest(request);
+            }
+        } while (request != null && !request.awaitsCommit() && !stopping);
+    }
+
+    @SuppressWarnings("ThreadPriorityCheck") // The thread yields because the caller may be waiting for this same CPU.
+    private @Nullable FuseRequest nextRequest() throws PosixException {
+        long startNanos = System.nanoTime();
+        byte[] request = device.read();
+        while (request == null && System.nanoTime() - startNanos < LINGER_NANOS) {
+            Thread.yield();
+            request = device.read();
+        }
+        return request == null ? null : new FuseRequest(request);
     }
 
     /** Ends the session. Programs that still use the mount get errors from now on. */

@@ -189,6 +189,10 @@ final class FuseWriteOperations {
         if (attributes == null) {
             fuseReplies.error(request, Errno.ENOENT);
         } else {
+            // During a truncation the kernel ignores all other attributes, so its reply cannot overwrite newer ones.
+            if ((request.intAt(0) & SIZE) == 0) {
+                node.copy.attributesSet();
+            }
             fuseReplies.attributes(request, node.id, attributes, false);
         }
     }

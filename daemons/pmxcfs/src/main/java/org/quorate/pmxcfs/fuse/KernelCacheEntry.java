@@ -21,10 +21,16 @@ final class KernelCacheEntry {
     private static final int MOST_CACHED_BYTES = 4096;
 
     /**
-     * The time after a change during which nothing is cached, because the kernel ignores attributes that race with an
+     * The time after a change during which no content is cached, because the kernel ignores attributes that race with an
      * invalidation and reads by older ones.
      */
     private static final long UNREST_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /**
+     * The number of consecutive requests for attributes from one thread, after which the kernel has the present ones. The
+     * first may have raced with the invalidation, but the second began after it, and has ended when the third arrives.
+     */
+    private static final int SETTLING_REQUESTS = 3;
 
     /** A change waits until the readers are done or have had the file open for this long. */
     private static final long READER_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -46,7 +52,13 @@ final class KernelCacheEntry {
     private int readers;
     private long openedNanos;
     private long changedNanos = System.nanoTime() - UNREST_NANOS;
+    private long setNanos = changedNanos;
     private boolean mayHaveOldPages;
+
+    /** The thread that last requested the attributes, and how often it has done so in a row since the last change. */
+    private int caller;
+
+    private int callerRequests;
 
     KernelCacheEntry(long node, FuseReplies fuseReplies) {
         this.node = node;
@@ -57,10 +69,28 @@ final class KernelCacheEntry {
         return System.nanoTime() - changedNanos >= UNREST_NANOS;
     }
 
-    /** Replies to a request for attributes. The kernel may cache them unless the node has just changed. */
-    synchronized void lend(FuseRequest request, Attributes present) {
-        attributes = isAtRest() ? present : null;
+    /**
+     * Replies to a request for attributes. The kernel may cache them once it has caught up with the last change.
+     *
+     * @param hasWriters whether the file is open for writing, so that the end of a write may still set the kernel's size
+     */
+    synchronized void lend(FuseRequest request, Attributes present, boolean hasWriters) {
+        callerRequests = caller != 0 && caller == request.caller() ? callerRequests + 1 : 1;
+        caller = request.caller();
+        boolean isSettled = callerRequests >= SETTLING_REQUESTS
+                && !hasWriters
+                && readers == 0
+                && System.nanoTime() - setNanos >= UNREST_NANOS;
+        // What was lent while this request waited for the lock must not be forgotten, or no change would invalidate it.
+        if (attributes != null || isSettled || isAtRest()) {
+            attributes = present;
+        }
         fuseReplies.attributes(request, node, present, attributes != null);
+    }
+
+    /** Records a reply to SETATTR, with which the kernel may overwrite newer attributes. */
+    synchronized void attributesSet() {
+        setNanos = System.nanoTime();
     }
 
     /** Replies to a request for attributes if they are already cacheable, and returns whether it did. */
@@ -76,7 +106,7 @@ final class KernelCacheEntry {
      * waits for it.
      */
     synchronized boolean admitReader(Entry present) {
-        if (attributes == null || attributes.size() > MOST_CACHED_BYTES || mayHaveOldPages) {
+        if (attributes == null || attributes.size() > MOST_CACHED_BYTES || mayHaveOldPages || !isAtRest()) {
             return false;
         }
         fillFrom(present);
@@ -163,6 +193,7 @@ final class KernelCacheEntry {
         }
         boolean wereLent = attributes != null;
         attributes = null;
+        callerRequests = 0;
         changedNanos = System.nanoTime();
         return wereLent;
     }

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -105,6 +106,57 @@ class KernelCacheTest {
                 assertThat(Files.readString(path(".version"))).isNotEqualTo(version);
             }
         }
+    }
+
+    private void resize(String name, int size) {
+        elsewhere(new Operation.Write(TreePath.of(name), 0, new byte[size], false));
+    }
+
+    @Test
+    void aChangedFileHasItsAttributesCachedBeforeItsContent() throws Exception {
+        put("a", "x");
+        assertThat(path("a")).hasSize(1);
+        long start = System.nanoTime();
+        resize("a", 2);
+        try (FileChannel held = FileChannel.open(path("a"))) {
+            for (int i = 0; i < 3; i++) {
+                assertThat(held.size()).isEqualTo(2);
+            }
+            CompletableFuture<Boolean> answered =
+                    new CompletableFuture<Boolean>().completeOnTimeout(false, 30, TimeUnit.SECONDS);
+            mounts.getFirst().onOwnerThread(answered::join);
+            assertThat(held.size()).isEqualTo(2);
+            assertThat(answered.complete(true))
+                    .as("answered without the tree's lock")
+                    .isTrue();
+
+            assertThat(isCached("a") && System.nanoTime() - start < 1_000_000_000)
+                    .as("content cached within a second")
+                    .isFalse();
+            resize("a", 3);
+            assertThat(held.size()).isEqualTo(3);
+        }
+    }
+
+    /** The writer repeats its stat, so that each change meets cached attributes. */
+    @Test
+    void theSizeOfAFileThatGrowsAllTheTimeNeverGoesBack() throws Exception {
+        put("a", "");
+        AtomicInteger seen = new AtomicInteger();
+        Step look = done -> {
+            int known = Math.max(done, seen.get());
+            int size = (int) Files.size(path("a"));
+            assertThat(size).isGreaterThanOrEqualTo(known);
+            seen.accumulateAndGet(size, Math::max);
+        };
+        whileOthersLook(
+                step -> {
+                    resize("a", step + 1);
+                    for (int i = 0; i < 4; i++) {
+                        look.take(step + 1);
+                    }
+                },
+                look);
     }
 
     @Test

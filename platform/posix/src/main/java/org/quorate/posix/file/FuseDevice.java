@@ -1,7 +1,5 @@
 package org.quorate.posix.file;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
@@ -11,6 +9,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -28,18 +27,26 @@ import org.quorate.posix.libc.Libc;
  * replies and notifications.
  */
 public final class FuseDevice implements AutoCloseable {
-    private static final MethodHandle READ = Libc.function("read", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG);
-    private static final MethodHandle WRITE = Libc.function("write", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG);
+    private static final MethodHandle READ = Libc.function("read", JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG);
+    private static final MethodHandle WRITE = Libc.function("write", JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG);
     private static final MethodHandle FCNTL = Libc.variadic("fcntl", 2, JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT);
     private static final MethodHandle GETPAGESIZE = Libc.function("getpagesize", JAVA_INT);
     private static final int F_SETFL = 4;
     private static final int O_NONBLOCK = 0x800;
     private static final int CLOSE_SECONDS = 2;
 
+    /** The native memory for one thread's calls. A call keeps it alive through the segment for errno. */
+    private record CallMemory(ByteBuffer bytes, long address, ErrnoCapture state) {
+        static CallMemory allocate(int size) {
+            Arena arena = Arena.ofAuto();
+            MemorySegment segment = arena.allocate(size);
+            return new CallMemory(segment.asByteBuffer(), segment.address(), new ErrnoCapture(arena));
+        }
+    }
+
     private final int fd;
-    private final MemorySegment incoming;
-    private final ErrnoCapture reading = new ErrnoCapture(Arena.ofAuto());
-    private final ThreadLocal<MemorySegment> outgoing;
+    private final CallMemory incoming;
+    private final ThreadLocal<CallMemory> outgoing;
 
     /** The lock that writers hold, so that none writes to a descriptor number that has been closed and reused. */
     private final ReadWriteLock use = new ReentrantReadWriteLock();
@@ -48,8 +55,8 @@ public final class FuseDevice implements AutoCloseable {
 
     private FuseDevice(int fd, int mostBytes) {
         this.fd = fd;
-        this.incoming = Arena.ofAuto().allocate(mostBytes);
-        this.outgoing = ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(mostBytes));
+        this.incoming = CallMemory.allocate(mostBytes);
+        this.outgoing = ThreadLocal.withInitial(() -> CallMemory.allocate(mostBytes));
     }
 
     /**
@@ -112,16 +119,17 @@ public final class FuseDevice implements AutoCloseable {
     public byte @Nullable [] read() throws PosixException {
         long length;
         try {
-            length = (long) READ.invokeExact(reading.segment(), fd, incoming, incoming.byteSize());
+            length = (long)
+                    READ.invokeExact(incoming.state.segment(), fd, incoming.address, (long) incoming.bytes.capacity());
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }
         if (length >= 0) {
             byte[] request = new byte[(int) length];
-            MemorySegment.copy(incoming, JAVA_BYTE, 0, request, 0, request.length);
+            incoming.bytes.get(0, request);
             return request;
         }
-        int errno = reading.errno();
+        int errno = incoming.state.errno();
         // ENOENT means that the caller has withdrawn the request.
         if (errno == Errno.EAGAIN || errno == Errno.EINTR || errno == Errno.ENOENT) {
             return null;
@@ -134,15 +142,17 @@ public final class FuseDevice implements AutoCloseable {
      * or the inode, and ENODEV if the file system has been unmounted.
      */
     public int write(byte[] message) {
-        MemorySegment buffer = outgoing.get();
-        MemorySegment.copy(message, 0, buffer, JAVA_BYTE, 0, message.length);
-        ErrnoCapture state = ErrnoCapture.ofThread();
+        CallMemory memory = outgoing.get();
+        memory.bytes.put(0, message);
+        ErrnoCapture state = memory.state;
         use.readLock().lock();
         try {
             if (closed) {
                 return Errno.ENODEV;
             }
-            return (long) WRITE.invokeExact(state.segment(), fd, buffer, (long) message.length) < 0 ? state.errno() : 0;
+            return (long) WRITE.invokeExact(state.segment(), fd, memory.address, (long) message.length) < 0
+                    ? state.errno()
+                    : 0;
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         } finally {
