@@ -34,7 +34,7 @@ public final class HaAutostart {
     private static final Path LOCAL_NODE = StandardPaths.ETC_PVE.resolve("local");
 
     private final ChangeDetector inputs = new ChangeDetector(Stream.concat(
-                    Stream.of(BlockedUnits.UNIT_DIRECTORY, PACKAGED_UNIT, STARTED_MARKER),
+                    Stream.of(BlockedUnits.UNIT_DIRECTORY),
                     RESOURCE_FILES.stream().map(StandardPaths.ETC_PVE::resolve))
             .toArray(Path[]::new));
 
@@ -51,16 +51,16 @@ public final class HaAutostart {
      * @throws IOException if a file cannot be read, or systemd refuses
      */
     public void startIfNeeded() throws IOException {
+        // A unit that the operator has masked is a link to /dev/null.
+        boolean isInstalled = Files.isRegularFile(Files.exists(LOCAL_UNIT) ? LOCAL_UNIT : PACKAGED_UNIT);
+        if (!isInstalled || Files.exists(STARTED_MARKER) || !Files.isDirectory(StandardPaths.SYSTEMD_MARKER)) {
+            isAtRest = false;
+            return;
+        }
         if (!inputs.isDue() && isAtRest) {
             return;
         }
         isAtRest = false;
-        // A unit that the operator has masked is a link to /dev/null.
-        boolean isInstalled = Files.isRegularFile(Files.exists(LOCAL_UNIT) ? LOCAL_UNIT : PACKAGED_UNIT);
-        if (!isInstalled || Files.exists(STARTED_MARKER) || !Files.isDirectory(StandardPaths.SYSTEMD_MARKER)) {
-            isAtRest = true;
-            return;
-        }
         if (!Files.isSymbolicLink(LOCAL_NODE)) {
             return;
         }
