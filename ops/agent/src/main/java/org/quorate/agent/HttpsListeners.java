@@ -75,7 +75,9 @@ final class HttpsListeners {
 
     /** Returns whether {@link #update} has nothing to do until the {@link ListenerInputs} change. */
     boolean isAtRest() {
-        return complaint.isEmpty()
+        // Settings that cannot be read close all listeners, and such an error can end without a change of the file.
+        return !server.addresses().isEmpty()
+                && complaint.isEmpty()
                 && refused.isEmpty()
                 && !dependsOnDns
                 && !identity.hasFailed()
