@@ -48,6 +48,8 @@ final class ServiceSession implements IpcServiceCaller<ClusterException>, AutoCl
     private final ClientScheduler.Task reader;
     private final Lock calls;
     private byte[] response = new byte[0];
+    /** The buffer of the reader thread. */
+    private byte[] event = new byte[0];
 
     private volatile @Nullable ServiceConnection connection;
     private volatile boolean closed;
@@ -135,33 +137,45 @@ final class ServiceSession implements IpcServiceCaller<ClusterException>, AutoCl
 
     /** Reads events until the connection is lost, and returns the reason. */
     private ClusterException readFrom(ServiceConnection current) {
-        byte[] buffer = new byte[current.leastBufferBytes()];
-        while (!closed) {
-            int length = current.nextEvent(buffer);
-            if (length == -Errno.EAGAIN) {
-                continue;
-            }
-            if (length == -Errno.ENOBUFS && buffer.length < current.bufferBytes()) {
-                buffer = new byte[current.bufferBytes()];
-                continue;
-            }
-            if (length < 0) {
-                return new ClusterUnavailableException(
-                        "the connection to the node's service '" + service + "' is lost: " + Errno.text(-length));
-            }
-            if (length < IpcMessageHeader.RESPONSE_BYTES) {
-                return new ClusterException("the node sent an event of " + length + " bytes, which is too short");
-            }
-            try {
-                listener.event(IpcMessageHeader.id(buffer, 0), buffer, length);
-                if (!current.hasEvent()) {
-                    listener.caughtUp();
-                }
-            } catch (RuntimeException | Error e) {
-                return failed(e);
-            }
+        event = new byte[current.leastBufferBytes()];
+        ClusterException end;
+        // The JVM interprets a running loop for tens of thousands of iterations, but soon compiles a method that it
+        // calls.
+        do {
+            end = readEvent(current);
+        } while (end == null);
+        return end;
+    }
+
+    /** Waits for an event and handles it. Returns the reason to stop reading, or {@code null} to go on. */
+    private @Nullable ClusterException readEvent(ServiceConnection current) {
+        if (closed) {
+            return new ClusterUnavailableException("closed");
         }
-        return new ClusterUnavailableException("closed");
+        int length = current.nextEvent(event);
+        if (length == -Errno.EAGAIN) {
+            return null;
+        }
+        if (length == -Errno.ENOBUFS && event.length < current.bufferBytes()) {
+            event = new byte[current.bufferBytes()];
+            return null;
+        }
+        if (length < 0) {
+            return new ClusterUnavailableException(
+                    "the connection to the node's service '" + service + "' is lost: " + Errno.text(-length));
+        }
+        if (length < IpcMessageHeader.RESPONSE_BYTES) {
+            return new ClusterException("the node sent an event of " + length + " bytes, which is too short");
+        }
+        try {
+            listener.event(IpcMessageHeader.id(event, 0), event, length);
+            if (!current.hasEvent()) {
+                listener.caughtUp();
+            }
+        } catch (RuntimeException | Error e) {
+            return failed(e);
+        }
+        return null;
     }
 
     /**
@@ -348,10 +362,14 @@ final class ServiceSession implements IpcServiceCaller<ClusterException>, AutoCl
 
     /** Sends a multicast, and waits while flow control blocks senders. */
     void send(String what, byte[] message) {
-        onPlatformThread(() -> {
+        if (wouldPinCarrier()) {
+            onPlatformThread(() -> {
+                sendHere(what, message);
+                return true;
+            });
+        } else {
             sendHere(what, message);
-            return true;
-        });
+        }
     }
 
     /**
@@ -427,8 +445,12 @@ final class ServiceSession implements IpcServiceCaller<ClusterException>, AutoCl
                 : new RequestRefusedException(text, status);
     }
 
+    private boolean wouldPinCarrier() {
+        return Thread.currentThread().isVirtual() && endpoint.waitsInNativeCode();
+    }
+
     private <T> T onPlatformThread(Supplier<T> work) {
-        if (!endpoint.waitsInNativeCode() || !Thread.currentThread().isVirtual()) {
+        if (!wouldPinCarrier()) {
             return work.get();
         }
         try {

@@ -52,6 +52,7 @@ public final class IpcServer implements AutoCloseable {
     private final @Nullable String socketPath;
     private final Set<PendingIpcHandshake> unfinished = new LinkedHashSet<>();
     private final Set<IpcConnection> connections = new LinkedHashSet<>();
+    // The loop checks these collections for each token. C1 inlines that only if their classes are declared.
     private ArrayList<IpcConnection> dirty = new ArrayList<>();
     private ArrayList<IpcConnection> flushing = new ArrayList<>();
     private ArrayList<IpcConnection> doomed = new ArrayList<>();

@@ -52,6 +52,29 @@ class LocalSocketsTest {
     }
 
     @Test
+    void zerosAreWrittenAndBytesSkippedUpToAPage() throws Exception {
+        UnixAddress address = UnixAddress.ofPath(directory.resolve("socket").toString());
+        try (UnixListener listener = UnixListener.listen(address, UnixSocket.Type.STREAM, 1, false);
+                UnixSocket client = UnixSocket.connect(address, UnixSocket.Type.STREAM);
+                UnixSocket server = Objects.requireNonNull(listener.accept())) {
+            assertThat(server.skip(1)).isEqualTo(-Errno.EAGAIN);
+            assertThat(client.write(new byte[] {7, 7}, 0, 2)).isEqualTo(2);
+            assertThat(client.writeZeros(Integer.MAX_VALUE)).isEqualTo(4096);
+            assertThat(server.skip(Integer.MAX_VALUE)).isEqualTo(4096);
+
+            // What was skipped must not reach another peer.
+            assertThat(client.writeZeros(1)).isEqualTo(1);
+            byte[] rest = {1, 1, 1, 1};
+            assertThat(server.read(rest, 0, 4)).isEqualTo(3);
+            assertThat(rest).containsExactly(0, 0, 0, 1);
+
+            client.shutdown();
+            assertThat(server.skip(1)).isZero();
+            assertThat(server.writeZeros(1)).isEqualTo(-Errno.EPIPE);
+        }
+    }
+
+    @Test
     void theLengthOfAnAbstractNameIsPartOfIt() throws Exception {
         String name = "quorate-length-" + ProcessHandle.current().pid();
         try (UnixListener listener =
