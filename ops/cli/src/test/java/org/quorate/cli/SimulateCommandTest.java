@@ -45,7 +45,7 @@ final class SimulateCommandTest {
     }
 
     @Test
-    void countsTheTimeInWhichAQuorateRingStoodStill() throws IOException {
+    void countsTheTimeInWhichAQuorateRingStalled() throws IOException {
         String scenario = file("pause.scn", "at 10s pause 3\nat 12s resume 3\nduration 15s\n");
 
         assertThat(Main.execute("simulate", "--scenario", scenario)).isEqualTo(ExitCode.OK);

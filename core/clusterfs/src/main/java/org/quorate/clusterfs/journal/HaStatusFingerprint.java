@@ -17,9 +17,6 @@ final class HaStatusFingerprint {
     /** Members with a longer path are hashed as text, which also limits the depth of the recursion. */
     private static final int LONGEST_PATH = 512;
 
-    private static final String SEPARATORS = ",: \t\r\n";
-    private static final String PUNCTUATION = SEPARATORS + "{}[]\"";
-
     private final String text;
     private int at;
 
@@ -52,13 +49,21 @@ final class HaStatusFingerprint {
         return VOLATILE.contains(path) || (path.startsWith("/service_status/") && path.endsWith("/uid")) ? 0 : sum;
     }
 
+    private static boolean isSeparator(char c) {
+        return c == ',' || c == ':' || c == ' ' || c == '\t' || c == '\r' || c == '\n';
+    }
+
+    private static boolean isPunctuation(char c) {
+        return isSeparator(c) || c == '{' || c == '}' || c == '[' || c == ']' || c == '"';
+    }
+
     private static boolean isEnd(String token) {
         return token.isEmpty() || token.equals("}") || token.equals("]");
     }
 
     /** Returns the next bracket, quoted string or literal, or an empty string at the end of the text. */
     private String token() {
-        while (at < text.length() && SEPARATORS.indexOf(text.charAt(at)) >= 0) {
+        while (at < text.length() && isSeparator(text.charAt(at))) {
             at++;
         }
         if (at == text.length()) {
@@ -70,8 +75,8 @@ final class HaStatusFingerprint {
                 at += text.charAt(at) == '\\' ? 2 : 1;
             }
             at = Math.min(at + 1, text.length());
-        } else if (PUNCTUATION.indexOf(text.charAt(start)) < 0) {
-            while (at < text.length() && PUNCTUATION.indexOf(text.charAt(at)) < 0) {
+        } else if (!isPunctuation(text.charAt(start))) {
+            while (at < text.length() && !isPunctuation(text.charAt(at))) {
                 at++;
             }
         }

@@ -2,6 +2,7 @@ package org.quorate.simulation.files;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ import org.quorate.base.JoinCounts;
 import org.quorate.base.RandomSource;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
+import org.quorate.base.wire.Endian;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.DcdbExtensionMessage;
@@ -60,6 +62,7 @@ public final class SimulatedPmxcfsProcess {
     private static final long SECOND = 1_000 * MILLI;
     private static final int LONGEST_STALL_MILLIS = 1_500;
     private static final int KEPT_VIEWS = 3;
+    private static final int SHORT_LOG_BYTES = 64;
     private static final long RETRY_NANOS = 5 * MILLI;
     private static final long LEAVE_NANOS = 2 * SECOND;
     private static final long VOTES_EVERY_NANOS = 10 * SECOND;
@@ -643,7 +646,8 @@ public final class SimulatedPmxcfsProcess {
             if (membership == null) {
                 return false;
             }
-            if (group == PmxcfsGroup.DCDB && message[0] == PmxcfsMessage.STATE && message[1] == 0) {
+            boolean isState = message[0] == PmxcfsMessage.STATE && message[1] == 0;
+            if (group == PmxcfsGroup.DCDB && isState) {
                 byte[] index = new byte[message.length - PmxcfsMessage.STATE_HEADER];
                 System.arraycopy(message, PmxcfsMessage.STATE_HEADER, index, 0, index.length);
                 machine.store().announce(index);
@@ -651,13 +655,23 @@ public final class SimulatedPmxcfsProcess {
             if (group == PmxcfsGroup.DCDB) {
                 machine.all().sentToTreeGroup(id(), message);
             }
-            membership.outgoing.add(message);
+            membership.outgoing.add(group == PmxcfsGroup.KVSTORE && isState ? withShortLog(message) : message);
             if (membership.isJoined && !membership.isSending) {
                 membership.isSending = true;
                 later(latency(), () -> sendNext(membership));
             }
             return true;
         }
+    }
+
+    /**
+     * Cuts the cluster log in a state of the status group, which is always empty here. At its full 128 KiB, the buffers of all pairs of
+     * nodes would take gigabytes.
+     */
+    private static byte[] withShortLog(byte[] state) {
+        byte[] cut = Arrays.copyOf(state, PmxcfsMessage.STATE_HEADER + SHORT_LOG_BYTES);
+        Endian.LITTLE.putInt(cut, PmxcfsMessage.STATE_HEADER, SHORT_LOG_BYTES);
+        return cut;
     }
 
     /** Calls the engine and returns its answer, or null while the engine is not accepting requests. */

@@ -250,7 +250,7 @@ public final class SimulationTimeline implements ScenarioRun.StepListener {
         return total;
     }
 
-    /** A period in which no node could write, because each ring lacked quorum or stood still. */
+    /** A period in which no node could write, because each ring lacked quorum or was stalled. */
     public record Outage(long fromNanos, long toNanos) {
         public long nanos() {
             return toNanos - fromNanos;

@@ -46,7 +46,7 @@ class OutagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"nodes 16\nat 20s kill 3", "at 20s kill 1", "at 20s partition 1,2 | 3", "at 20s ifdown 3"})
-    void aBrokenRingStandsStillUntilTheNextHasFormed(String script) throws ScenarioSyntaxException {
+    void aBrokenRingStallsUntilTheNextHasFormed(String script) throws ScenarioSyntaxException {
         List<Outage> outages = outagesOf(script);
 
         assertThat(outages).hasSize(1);
