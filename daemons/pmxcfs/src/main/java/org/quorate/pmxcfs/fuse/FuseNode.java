@@ -63,6 +63,16 @@ final class FuseNode {
         this.copy = new KernelCacheEntry(id, fuseReplies);
     }
 
+    /** Returns whether this node or a directory above it is gone, so that another node may have its path. */
+    boolean isDetached() {
+        for (FuseNode node = this; node != null; node = node.parent) {
+            if (node.isGone) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     TreePath path() {
         Deque<FileName> names = new ArrayDeque<>();
         for (FuseNode node = this; node.parent != null; node = node.parent) {

@@ -121,10 +121,9 @@ final class FuseNodeTable implements TreeWatcher {
     }
 
     private synchronized void invalidate(FuseNode node) {
-        if (isStopped) {
-            return;
+        if (!isStopped) {
+            node.copy.invalidate();
         }
-        node.copy.invalidate();
         if (node.last != null && node.shown != null) {
             node.last = node.shown;
         }

@@ -69,7 +69,7 @@ final class FuseReadOperations {
     /** Returns the node's attributes, or null if the entry that it stood for is no longer at its path. */
     @Nullable
     Attributes present(FuseNode node) {
-        if (node.isGone) {
+        if (node.isDetached()) {
             return null;
         }
         Attributes attributes = node.shownAttributes;

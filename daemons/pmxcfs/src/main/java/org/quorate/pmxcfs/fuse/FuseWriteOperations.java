@@ -189,8 +189,8 @@ final class FuseWriteOperations {
         if (attributes == null) {
             fuseReplies.error(request, Errno.ENOENT);
         } else {
-            // During a truncation the kernel ignores all other attributes, so its reply cannot overwrite newer ones.
-            if ((request.intAt(0) & SIZE) == 0) {
+            // A writer's truncation needs no delay, because nothing is lent early until it has closed the file.
+            if ((request.intAt(0) & SIZE) == 0 || node.writers == 0) {
                 node.copy.attributesSet();
             }
             fuseReplies.attributes(request, node.id, attributes, false);
