@@ -180,6 +180,22 @@ class KernelCacheTest {
     }
 
     @Test
+    void anOpenFileOfARemovedDirectoryDoesNotHideTheChangesOfItsSuccessor() throws Exception {
+        Files.createDirectory(path("d"));
+        put("d/f", "old");
+        try (FileChannel held = FileChannel.open(path("d/f"))) {
+            elsewhere(new Operation.Delete(TreePath.of("d/f")));
+            Files.delete(path("d"));
+            Files.createDirectory(path("d"));
+            put("d/f", "x");
+            assertThat(path("d/f")).hasSize(1);
+            assertThatThrownBy(held::size).hasMessageContaining("Stale file handle");
+            resize("d/f", 2);
+            assertThat(path("d/f")).hasSize(2);
+        }
+    }
+
+    @Test
     void lostQuorumShowsInTheModesAtOnce() throws Exception {
         String local = path("local").toString();
         var before = SystemCalls.lstat(local);

@@ -9,7 +9,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
-import java.nio.ByteBuffer;
+import java.nio.MappedByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -21,6 +21,7 @@ import org.quorate.posix.descriptor.DescriptorSyscalls;
 import org.quorate.posix.function.FunctionPointers;
 import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
+import org.quorate.posix.memory.NativeBuffers;
 
 /**
  * The connection to the kernel for a FUSE mount (fuse(4)). One thread reads the requests, and any thread may write
@@ -36,11 +37,11 @@ public final class FuseDevice implements AutoCloseable {
     private static final int CLOSE_SECONDS = 2;
 
     /** The native memory for one thread's calls. A call keeps it alive through the segment for errno. */
-    private record CallMemory(ByteBuffer bytes, long address, ErrnoCapture state) {
+    private record CallMemory(MappedByteBuffer bytes, long address, ErrnoCapture state) {
         static CallMemory allocate(int size) {
             Arena arena = Arena.ofAuto();
             MemorySegment segment = arena.allocate(size);
-            return new CallMemory(segment.asByteBuffer(), segment.address(), new ErrnoCapture(arena));
+            return new CallMemory(NativeBuffers.of(segment), segment.address(), new ErrnoCapture(arena));
         }
     }
 
