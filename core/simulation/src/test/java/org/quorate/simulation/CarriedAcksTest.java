@@ -40,6 +40,9 @@ class CarriedAcksTest {
 
         private final List<Integer> signsOfLife = new ArrayList<>();
 
+        /** How long the stand-ins take to acknowledge a change; 0 if the test does that. */
+        private long acknowledgesAfterNanos;
+
         Ring(SimulatedClusterBuilder plan, int members) {
             cluster = plan.build(1, this);
             cluster.startAll();
@@ -83,6 +86,9 @@ class CarriedAcksTest {
         public void onMessage(
                 SimulatedNode node, long client, int sender, int pid, byte[] buffer, int offset, int length) {
             int type = Endian.LITTLE.getU16(buffer, offset);
+            if (type == 0 && acknowledgesAfterNanos > 0) {
+                cluster.schedule(cluster.nowNanos() + acknowledgesAfterNanos, () -> acknowledge(2, node.nodeId()));
+            }
             if (node.nodeId() != 1) {
                 return;
             }
@@ -90,12 +96,12 @@ class CarriedAcksTest {
                 signsOfLife.add(sender);
                 return;
             }
-            if (type != DcdbExtensionMessage.ACK_BUNDLE) {
+            if (type != DcdbExtensionMessage.ACK_BUNDLE && type != DcdbExtensionMessage.ACK_PREVIEW) {
                 received.add((type == DcdbExtensionMessage.ACK ? "ack of " : "change of ") + sender);
                 return;
             }
             byte[] body = Arrays.copyOfRange(buffer, offset + EARLIER_ALIVE.length, offset + length);
-            received.add("bundle of "
+            received.add((type == DcdbExtensionMessage.ACK_BUNDLE ? "bundle of " : "preview of ")
                     + SharedAck.decodeBundle(body, SyncEpoch.NONE).orThrow().stream()
                             .mapToInt(shared -> shared.senders().size())
                             .sum());
@@ -108,6 +114,17 @@ class CarriedAcksTest {
         ring.acknowledge(1, 1, 2, 3);
 
         assertThat(ring.settle()).containsExactly("bundle of 3");
+    }
+
+    @Test
+    void theTokenWaitsForSlowMembersAndTheWriterSeesTheirAcknowledgementsFirst() {
+        Ring ring = new Ring(SimulatedClusterBuilder.ofNodes(5), 5);
+        ring.acknowledge(1, 1, 2, 3, 4, 5);
+        assertThat(ring.settle()).containsExactly("bundle of 5");
+        ring.acknowledgesAfterNanos = 3_000_000;
+        ring.send(1, CHANGE);
+
+        assertThat(ring.settle()).containsExactly("change of 1", "preview of 4", "bundle of 5");
     }
 
     @Test

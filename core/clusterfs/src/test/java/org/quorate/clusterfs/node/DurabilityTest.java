@@ -99,6 +99,20 @@ class DurabilityTest extends SteppedGroupTestBase {
     }
 
     @Test
+    void aGoodbyeDoesNotCoverTheNextProcessThatJoinedInAnotherPartition() throws Exception {
+        form(true, a, b);
+        shutDown(b);
+        group.formIn(List.of(1, 2), a);
+        form(false, b);
+        form(true, a, b);
+        b.restart();
+        group.formIn(List.of(1, 2), a);
+        writeAndSync(a, "new");
+        assertThat(results).containsExactly(Result.OK);
+        assertThat(syncs).isEmpty();
+    }
+
+    @Test
     void aNodeThatRunsOnlyCorosyncIsNotAwaited() throws Exception {
         c.restart();
         group.formIn(ALL, a, b);
