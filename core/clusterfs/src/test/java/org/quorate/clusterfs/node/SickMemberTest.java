@@ -5,6 +5,7 @@ import static org.quorate.clusterfs.node.SteppedFakeGroup.files;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.quorate.clusterfs.message.DcdbExtensionMessage;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Result;
 
@@ -30,7 +31,20 @@ class SickMemberTest extends SteppedGroupTestBase {
         assertThat(group.isProbed(b)).isTrue();
         group.deliverAll();
         b.resume();
-        assertThat(group.hasAnswered(b)).isTrue();
+        // The first acknowledgement is for the change, and the second answers the probe.
+        assertThat(group.undelivered(b, DcdbExtensionMessage.ACK)).isEqualTo(2);
+    }
+
+    @Test
+    void aMemberWithoutACallerProbesOnlyAtItsSecondTick() {
+        form(true, a, b);
+        create(b, "new");
+        b.stop();
+        group.deliverAll();
+        group.tick();
+        assertThat(group.isProbed(b)).isFalse();
+        group.tick();
+        assertThat(group.isProbed(b)).isTrue();
     }
 
     @Test
@@ -51,6 +65,9 @@ class SickMemberTest extends SteppedGroupTestBase {
         form(true, a, b);
         group.tick();
         assertThat(group.isProbed(a)).isTrue();
+        group.deliverAll();
+        a.resume();
+        assertThat(group.undelivered(a, DcdbExtensionMessage.ALIVE)).isOne();
     }
 
     @Test

@@ -450,11 +450,12 @@ final class SteppedFakeGroup {
                         .isPresent());
     }
 
-    /** Returns whether this process has sent a sign of life that is not delivered yet. */
-    boolean hasAnswered(Node node) {
+    /** Returns how many extensions of a type this process has sent that are not delivered yet. */
+    long undelivered(Node node, int type) {
         return sent.stream()
-                .anyMatch(each -> each.sender().equals(node)
-                        && extensionOf(each, DcdbExtensionMessage.ALIVE).isPresent());
+                .filter(each ->
+                        each.sender().equals(node) && extensionOf(each, type).isPresent())
+                .count();
     }
 
     private static Optional<DcdbExtensionMessage> extensionOf(Sent sent, int type) {
