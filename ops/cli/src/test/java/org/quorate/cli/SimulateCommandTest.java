@@ -51,7 +51,20 @@ final class SimulateCommandTest {
         assertThat(Main.execute("simulate", "--scenario", scenario)).isEqualTo(ExitCode.OK);
         assertThat(output()).contains("Nobody could write for 2.", "from 10.000 to 12.000, 2.0 s");
         assertThat(Main.execute("simulate", "--scenario", scenario, "--json")).isEqualTo(ExitCode.OK);
-        assertThat(output()).contains("{\"from\":10.0,\"to\":12.0}");
+        String pause = "{\"from\":10.0,\"to\":12.0}";
+        assertThat(output()).containsOnlyOnce(pause).containsSubsequence("\"outages\"", "\"write_outages\"", pause);
+    }
+
+    @Test
+    void listsOnlyTheFirstOutages() throws IOException {
+        StringBuilder script = new StringBuilder("duration 60s\n");
+        for (int second = 10; second < 54; second += 2) {
+            script.append("at %ds pause 3\nat %ds resume 3\n".formatted(second, second + 1));
+        }
+
+        assertThat(Main.execute("simulate", "--scenario", file("pauses.scn", script.toString())))
+                .isEqualTo(ExitCode.OK);
+        assertThat(output()).contains("from 10.000", "more, which --json lists").doesNotContain("from 52.000");
     }
 
     @Test

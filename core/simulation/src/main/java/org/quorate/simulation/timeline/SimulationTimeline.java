@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.quorate.engine.NodeEvent;
 import org.quorate.simulation.SimulatedCluster;
@@ -259,6 +260,28 @@ public final class SimulationTimeline implements ScenarioRun.StepListener {
 
     public List<Outage> outages() {
         return Collections.unmodifiableList(outages);
+    }
+
+    /** Returns the periods in which no node was quorate. */
+    public List<Outage> quorumOutages() {
+        TreeSet<Long> changes = new TreeSet<>();
+        states.values().forEach(all -> all.forEach(state -> changes.add(state.fromNanos())));
+        List<Outage> periods = new ArrayList<>();
+        long from = -1;
+        for (long at : changes) {
+            boolean isQuorate =
+                    nodeIds().stream().anyMatch(id -> stateAt(id, at).kind() == NodeTimelineState.Kind.QUORATE);
+            if (!isQuorate && from < 0) {
+                from = at;
+            } else if (isQuorate && from >= 0) {
+                periods.add(new Outage(from, at));
+                from = -1;
+            }
+        }
+        if (from >= 0) {
+            periods.add(new Outage(from, endNanos));
+        }
+        return periods;
     }
 
     public static String numbers(List<Integer> ids) {

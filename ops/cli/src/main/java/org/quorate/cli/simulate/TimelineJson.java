@@ -66,15 +66,19 @@ public final class TimelineJson {
             }
             event.put("text", entry.text());
         }
-        ArrayNode outages = json.putArray("outages");
-        for (SimulationTimeline.Outage outage : timeline.outages()) {
-            outages.addObject().put("from", seconds(outage.fromNanos())).put("to", seconds(outage.toNanos()));
-        }
+        addOutages(json.putArray("outages"), timeline.quorumOutages());
+        addOutages(json.putArray("write_outages"), timeline.outages());
         json.putObject("messages").put("sent", traffic.accepted()).put("deliveries", traffic.deliveries());
         return json.toString();
     }
 
     private static double seconds(long nanos) {
         return nanos / 1_000_000 / 1000.0;
+    }
+
+    private static void addOutages(ArrayNode array, List<SimulationTimeline.Outage> outages) {
+        for (SimulationTimeline.Outage outage : outages) {
+            array.addObject().put("from", seconds(outage.fromNanos())).put("to", seconds(outage.toNanos()));
+        }
     }
 }

@@ -15,6 +15,7 @@ import org.quorate.simulation.timeline.SimulationTimeline;
 /** Renders the timeline for a terminal. */
 public final class TimelineText {
     private static final int COLUMNS = 60;
+    private static final int LISTED_OUTAGES = 20;
 
     private final SimulationTimeline timeline;
     private final List<ModelService> services;
@@ -180,13 +181,17 @@ public final class TimelineText {
                 seconds(total),
                 seconds(timeline.endNanos()),
                 outages.isEmpty() ? "." : ":"));
-        for (SimulationTimeline.Outage outage : outages) {
+        for (SimulationTimeline.Outage outage : outages.subList(0, Math.min(outages.size(), LISTED_OUTAGES))) {
             text.append(String.format(
                     Locale.ROOT,
                     "  from %s to %s, %s%n",
                     time(outage.fromNanos()).strip(),
                     time(outage.toNanos()).strip(),
                     seconds(outage.nanos())));
+        }
+        if (outages.size() > LISTED_OUTAGES) {
+            text.append(
+                    String.format(Locale.ROOT, "  and %d more, which --json lists%n", outages.size() - LISTED_OUTAGES));
         }
     }
 }
