@@ -27,6 +27,10 @@ final class MasterSuccession {
     private final LockWatch locks;
     private final PartitionAuthority authority;
     private long lostSince = Long.MAX_VALUE;
+    private List<String> present = List.of();
+
+    /** When a node of the ring was last unheard, or was found to have left it. */
+    private long stallSuspectedAt = Long.MIN_VALUE;
 
     MasterSuccession(HaEnvironment env, LeaseMode leases, LockWatch locks, PartitionAuthority authority) {
         this.env = env;
@@ -61,12 +65,28 @@ final class MasterSuccession {
 
     /**
      * No master can renew its lock while the ring evicts a node. If that counted as silence, all CRMs of a large cluster would replace
-     * the master, and then each other, just when it is needed.
+     * the master, and then each other, just when it is needed. An eviction that ended before the last renewal excuses nothing.
      */
-    private long silenceMillis() {
-        boolean mayStall = env.view().members().keySet().stream()
-                .anyMatch(node -> !node.equals(env.node()) && !leases.isHeard(node));
-        return Math.max(SILENCE_MILLIS, mayStall ? HaTimes.ROUND + leases.stallMillis() + HaTimes.IDLE_ROUND : 0);
+    private long silenceMillis(LockWatch.Sighting lock) {
+        return stallSuspectedAt >= lock.sinceMillis() ? longestSilenceMillis() : SILENCE_MILLIS;
+    }
+
+    private long longestSilenceMillis() {
+        return Math.max(SILENCE_MILLIS, HaTimes.ROUND + leases.stallMillis() + HaTimes.IDLE_ROUND);
+    }
+
+    /** Looks at the lock first, so that a stall that is still going on never seems older than the renewal. */
+    private LockWatch.Sighting observeLockAndRing() {
+        LockWatch.Sighting lock = locks.observe(Locks.MASTER);
+        List<String> before = present;
+        present = env.view().members().keySet().stream()
+                .filter(env.view()::isPresent)
+                .toList();
+        if (!before.stream().allMatch(env.view()::isPresent)
+                || present.stream().anyMatch(node -> !node.equals(env.node()) && !leases.isHeard(node))) {
+            stallSuspectedAt = env.clock().monotonicMillis();
+        }
+        return lock;
     }
 
     /**
@@ -74,14 +94,14 @@ final class MasterSuccession {
      * request when its turn comes to replace the master.
      */
     boolean awaitsEviction() {
-        if (!leases.isOn() || silenceMillis() <= HaTimes.RESET_BOUND) {
+        if (!leases.isOn() || stallSuspectedAt == Long.MIN_VALUE || longestSilenceMillis() <= HaTimes.RESET_BOUND) {
             return false;
         }
         try {
-            long age =
-                    env.clock().monotonicMillis() - locks.observe(Locks.MASTER).sinceMillis();
+            LockWatch.Sighting lock = observeLockAndRing();
+            long age = env.clock().monotonicMillis() - lock.sinceMillis();
             return age >= HaTimes.RESET_BOUND
-                    && age < silenceMillis()
+                    && age < silenceMillis(lock)
                     && !env.store().readTermHolder().orElse("").equals(env.node());
         } catch (HaException unreadable) {
             // The attempt to take the lock reports this.
@@ -93,19 +113,18 @@ final class MasterSuccession {
         ManagerStatus status = env.store().readManagerStatus();
         // The term names a new master before its first status does.
         String master = env.store().readTermHolder().orElse(env.node());
-        LockWatch.Sighting lock = locks.observe(Locks.MASTER);
+        LockWatch.Sighting lock = observeLockAndRing();
         long now = env.clock().monotonicMillis();
         boolean isLost = master.equals(env.node())
                 || !env.view().isPresent(master)
-                || now - lock.sinceMillis() >= silenceMillis();
+                || now - lock.sinceMillis() >= silenceMillis(lock);
         if (!isLost || lock.stamp().isEmpty() || !status.isMasterReplaceable()) {
             lostSince = Long.MAX_VALUE;
             return false;
         }
         lostSince = Math.min(lostSince, now);
-        List<String> candidates = env.view().members().keySet().stream()
-                .filter(node -> env.view().isPresent(node) && !node.equals(master))
-                .toList();
+        List<String> candidates =
+                present.stream().filter(node -> !node.equals(master)).toList();
         // A CRM that finds its own node in the term has either died as master, or lost a race that the winner is about
         // to finish.
         int turn = master.equals(env.node()) ? 1 : Math.min(2, candidates.indexOf(env.node()));

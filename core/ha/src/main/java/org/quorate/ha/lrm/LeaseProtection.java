@@ -40,8 +40,8 @@ final class LeaseProtection {
      */
     boolean renew() {
         if (!lease.isRunning()) {
-            // A node that goes back to Proxmox's manager waits only for the leases that it sees, so no new one may
-            // begin.
+            // A node that goes back to Proxmox's manager waits only for the leases that it sees,
+            // so no new one may begin.
             lease.readSkippedReports();
         }
         if (!lease.isWanted()) {

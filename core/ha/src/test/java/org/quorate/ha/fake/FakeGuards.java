@@ -19,6 +19,9 @@ public final class FakeGuards implements Guard.Host {
     public int heartbeats;
     public boolean isPortClosed;
 
+    /** The id of a node whose guard neither sends nor receives, or 0. */
+    public int silentNode;
+
     private final FakeCluster cluster;
     private final List<Guard> guards = new ArrayList<>();
     private final Queue<Runnable> inFlight = new ArrayDeque<>();
@@ -45,6 +48,9 @@ public final class FakeGuards implements Guard.Host {
     }
 
     private void tick(Guard guard) {
+        if (silentNode > 0 && guard.equals(guards.get(silentNode - 1))) {
+            return;
+        }
         long _ = guard.tick(cluster.nowMillis);
         while (!inFlight.isEmpty()) {
             inFlight.remove().run();
@@ -54,7 +60,7 @@ public final class FakeGuards implements Guard.Host {
     @Override
     public void send(int node, Heartbeat heartbeat) {
         heartbeats++;
-        if (!isPortClosed) {
+        if (!isPortClosed && node != silentNode) {
             inFlight.add(() -> guards.get(node - 1).receive(heartbeat, cluster.nowMillis));
         }
     }

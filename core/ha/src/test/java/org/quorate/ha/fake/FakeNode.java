@@ -83,6 +83,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     public long slowestCrmRoundNanos;
 
     public boolean isLeavingLeases;
+    public boolean isLrmStalled;
     public FileTraffic crmTraffic = new FileTraffic();
     public FileTraffic lrmTraffic = new FileTraffic();
     GuardLink guardLink = GuardLink.NONE;
@@ -181,7 +182,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
             crmPolledAt = now;
             crmDue = crm.isRoundDue() ? now : crmDue;
         }
-        if (lrm != null && now - lrmPolledAt >= lrm.pollMillis()) {
+        if (lrm != null && !isLrmStalled && now - lrmPolledAt >= lrm.pollMillis()) {
             traffic = lrmTraffic;
             lrmPolledAt = now;
             lrmDue = lrm.isRoundDue() ? now : lrmDue;
@@ -200,7 +201,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
                 }
             }
         }
-        if (lrm != null && now >= lrmDue) {
+        if (lrm != null && !isLrmStalled && now >= lrmDue) {
             traffic = lrmTraffic;
             traffic.rounds++;
             lrmDue = now + lrm.round();

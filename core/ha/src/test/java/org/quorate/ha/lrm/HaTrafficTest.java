@@ -147,4 +147,15 @@ final class HaTrafficTest {
 
         assertThat(calm.active.running).isEmpty();
     }
+
+    @Test
+    void theFirstRoundAfterAStallRenewsTheLeaseInFull() {
+        Calm calm = new Calm(3);
+        calm.active.isLrmStalled = true;
+        calm.cluster.run(25);
+        calm.active.isLrmStalled = false;
+        calm.count(1);
+
+        assertThat(calm.active.lrmTraffic.changes).isEqualTo(calm.active.lrmTraffic.rounds + 1);
+    }
 }
