@@ -171,7 +171,7 @@ public final class BoundedRecovery {
     private long failoverNanos() {
         TotemParameters totem =
                 group.members().getFirst().node().configuration().totem();
-        long nanos = all.times().failoverNanos();
+        long nanos = all.times().failoverNanos(totem);
         long driftPpm = all.members().stream()
                 .mapToLong(each -> Math.abs(each.node().driftPpm()))
                 .max()

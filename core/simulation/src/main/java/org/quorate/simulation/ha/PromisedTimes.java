@@ -1,5 +1,8 @@
 package org.quorate.simulation.ha;
 
+import static org.quorate.config.key.TotemKeys.CONSENSUS_MS;
+import static org.quorate.config.key.TotemKeys.SILENCE_TIMEOUT_MS;
+import static org.quorate.config.key.TotemKeys.TOKEN_MS;
 import static org.quorate.simulation.ha.HaSimulation.MILLI;
 import static org.quorate.simulation.ha.HaSimulation.SECOND;
 
@@ -7,6 +10,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
+import org.quorate.config.TotemParameters;
 
 /**
  * The times that docs/operating/ha-isolation.md promises for the operator's settings. They are written down again here, so that a
@@ -107,11 +111,16 @@ final class PromisedTimes {
     }
 
     /** Returns the time from the loss of one node of a calm cluster until its services run elsewhere. */
-    long failoverNanos() {
+    long failoverNanos(TotemParameters totem) {
         int seconds = all.hasFenceDevices() && !areDevicesTested ? PATIENT : possible.last();
-        long evictionNanos = all.configurations().newest().roster().stallMillis() * MILLI;
+        CorosyncConf conf = all.configurations().newest();
+        long evictionNanos = totem.get(TOKEN_MS) * MILLI + totem.get(CONSENSUS_MS) * MILLI;
+        long silenceNanos = totem.get(SILENCE_TIMEOUT_MS) * MILLI;
+        if (silenceNanos > 0 && conf.nodeIds().size() > 2 && !conf.hasDevice()) {
+            evictionNanos = Math.min(evictionNanos, silenceNanos * 107 / 100 + 800 * MILLI);
+        }
         // No failover begins before the ring has evicted the node. The manual allows half a second more for the rest.
-        long restNanos = Math.min(evictionNanos / 11, 3 * SECOND)
+        long restNanos = Math.min(totem.get(TOKEN_MS) * MILLI / 5, 3 * SECOND)
                 + (2_500 + 40L * all.members().size()) * MILLI;
         return Math.max(seconds * SECOND + (seconds == PATIENT ? 0 : deviceNanos()), evictionNanos + restNanos);
     }

@@ -22,7 +22,7 @@ final class FailoverTimeTest {
 
     private static FailoverTime withDefaultTimeouts(int nodes) {
         long token = 3000 + 650L * (nodes - 2);
-        return new FailoverTime(SETTING, nodes, token, token * 6 / 5, 0, false);
+        return new FailoverTime(SETTING, nodes, token, token * 6 / 5, 0, 0);
     }
 
     private static String script(int nodes, Map<String, Long> totem, int lost, long seconds) {
@@ -80,7 +80,7 @@ final class FailoverTimeTest {
 
     @Test
     void aLostMasterIsReplacedAsSoonAsASlowRingHasEvictedIt() {
-        FailoverTime time = new FailoverTime(SETTING, 3, 43_300, 51_960, 0, false);
+        FailoverTime time = new FailoverTime(SETTING, 3, 43_300, 51_960, 0, 0);
         assertFailoverTakes(time.seconds(), 3, Map.of("token", time.tokenMillis(), "token_coefficient", 0L), MASTER);
     }
 
@@ -93,7 +93,7 @@ final class FailoverTimeTest {
 
     @Test
     void aSilenceTimeoutShortensTheTime() {
-        FailoverTime time = new FailoverTime(SETTING, 3, 22_650, 27_180, 10_000, false);
+        FailoverTime time = new FailoverTime(SETTING, 3, 22_650, 27_180, 10_000, 0);
         assertThat(time.isMet()).isTrue();
         assertFailoverTakes(time.seconds(), 3, Map.of("token", 22_000L, "silence_timeout", 10_000L), MASTER);
     }

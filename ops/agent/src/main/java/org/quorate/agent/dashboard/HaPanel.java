@@ -16,6 +16,7 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.health.HaServiceVerification;
+import org.quorate.ha.lease.FailoverTime;
 
 /**
  * The section "High availability".
@@ -189,7 +190,7 @@ record HaPanel(
         if (lines.isEmpty() && isKnown(ha)) {
             lines.add(new Status(
                     StatusLevel.OK,
-                    "Fencing is armed: the services of a failed node are recovered " + proof(state) + '.'));
+                    "Fencing is armed: the services of a failed node are recovered " + proof(ha) + '.'));
         }
         HaLeaseFacts leases = state.leases();
         if (leases != null
@@ -205,13 +206,15 @@ record HaPanel(
         return lines;
     }
 
-    private static String proof(HaClusterState state) {
+    private static String proof(HaOverview ha) {
+        HaClusterState state = ha.state();
         HaLeaseFacts leases = state.leases();
         if (leases != null && leases.twoNode()) {
             return "after its fence device has switched it off";
         }
         if (leases != null && state.usesLeases()) {
-            return "after its lease has expired. The failover time is " + leases.failoverSeconds() + " s";
+            long seconds = ha.failoverTime().map(FailoverTime::seconds).orElse((long) leases.failoverSeconds());
+            return "after its lease has expired. The failover time is " + seconds + " s";
         }
         boolean hasSomeLease = state.nodes().stream().anyMatch(node -> node.hasGuard(HaGuardFacts::mayLease));
         return hasSomeLease ? "after its lease or its watchdog has expired" : "after its watchdog has expired";

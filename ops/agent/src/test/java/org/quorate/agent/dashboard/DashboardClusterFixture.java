@@ -26,6 +26,7 @@ import org.quorate.diagnosis.fact.RingFacts;
  * A healthy cluster of nodes n1, n2 and so on with two links, into which a test injects faults. n1 is the local node.
  */
 final class DashboardClusterFixture {
+    final Map<String, String> totem = new HashMap<>();
     final Set<Long> silent = new HashSet<>();
     final Set<Long> withoutEngine = new HashSet<>();
     /** The nodes that form a separate partition. */
@@ -80,6 +81,7 @@ final class DashboardClusterFixture {
                         "ring1_addr",
                         "10.0.1." + each)
                 .forEach((key, value) -> keys.put("nodelist.node." + (each - 1) + '.' + key, value)));
+        keys.putAll(totem);
         CorosyncSettings settings = new CorosyncSettings(keys);
         List<Long> members = ids().filter(
                         each -> !withoutEngine.contains(each) && cutOff.contains(each) == cutOff.contains(id))

@@ -191,4 +191,12 @@ class HaPanelTest {
                 .contains("The master is rebuilding its status, and waits for n3.")
                 .anyMatch(text -> text.startsWith("UDP port 5413 is closed"));
     }
+
+    @Test
+    void aSlowRingLengthensTheFailoverTime() {
+        ha.withLeases();
+        cluster.totem.put("totem.token", "12100");
+        cluster.totem.put("totem.consensus", "14520");
+        assertThat(panel().summary().getLast().text()).endsWith("The failover time is 33 s.");
+    }
 }

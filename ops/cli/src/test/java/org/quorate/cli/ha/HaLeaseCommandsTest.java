@@ -209,7 +209,7 @@ class HaLeaseCommandsTest {
     void aRingThatOutgrowsTheFailoverTimeIsReportedWithItsCure() throws IOException {
         String warning =
                 "A failover takes up to 33 s instead of 20 s, because the ring of 16 nodes needs 27 s to evict a node."
-                        + " Set 'consensus: 7200', 'token: 6000', 'token_coefficient: 0' in the totem section";
+                        + " Set 'token: 6000', 'token_coefficient: 0' in the totem section of /etc/pve/corosync.conf, remove any consensus line";
         report("node1", NOW, "boot-node1", "");
         configureRing(3, "", "");
         assertThat(cluster.run("options --failover-time 20").err()).doesNotContain("A failover takes");
@@ -218,7 +218,7 @@ class HaLeaseCommandsTest {
         assertThat(cluster.output("status")).contains(warning);
         assertThat(cluster.run("options --failover-time 20").err()).contains(warning);
 
-        configureRing(64, "consensus: 7200\ntoken: 6000\ntoken_coefficient: 0\n", "");
+        configureRing(64, "token: 6000\ntoken_coefficient: 0\n", "");
         assertThat(cluster.output("status")).doesNotContain("A failover takes");
     }
 
@@ -229,6 +229,10 @@ class HaLeaseCommandsTest {
         assertThat(cluster.run("options --failover-time 20").err()).doesNotContain("A failover takes");
         configureRing(16, "", device);
         assertThat(cluster.run("options --failover-time 20").err()).contains("47 s instead of 32 s", "'token: 5400'");
+        configureRing(16, "", device.replace("net\n", "net\ntimeout: 30000\n"));
+        assertThat(cluster.run("options --failover-time 20").err()).doesNotContain("A failover takes");
+        configureRing(2, "", device.replace("net\n", "net\ntimeout: 1000\n"));
+        assertThat(cluster.run("options --failover-time 20").err()).doesNotContain("A failover takes");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.fact;
 
+import org.quorate.ha.lease.FailoverTime;
+
 /**
  * The timeouts that determine when an unresponsive node is evicted.
  *
@@ -13,7 +15,7 @@ public record FailoverTimeouts(long tokenMs, long consensusMs, int nodes) {
     public static final long WATCHDOG_LIMIT_MS = 45_000;
 
     /** The longest token timeout that is ever advised. With the default consensus timeout, a failover then stays within the watchdog's limit. */
-    public static final long LONGEST_TOKEN_MS = WATCHDOG_LIMIT_MS * 10 / 22 / 1000 * 1000;
+    public static final long LONGEST_TOKEN_MS = FailoverTime.LONGEST_TOKEN_MILLIS;
 
     public static FailoverTimeouts of(CorosyncSettings settings) {
         return new FailoverTimeouts(

@@ -241,6 +241,8 @@ public record HaOverview(ClusterFacts cluster, RespondingNode source, HaClusterS
                         settings.number("totem.token"),
                         settings.number("totem.consensus"),
                         settings.number("totem.silence_timeout"),
-                        settings.hasDevice()));
+                        settings.hasDevice()
+                                ? FailoverTime.deviceMillisOf(settings.number("quorum.device.timeout"))
+                                : 0));
     }
 }

@@ -283,14 +283,20 @@ public final class FixCommandBuilder {
      * and makes all nodes reload the file.
      */
     public String setTotem(Map<String, Long> values) {
+        return setTotem(values, List.of());
+    }
+
+    /** Returns a command like {@link #setTotem(Map)} that also removes keys. */
+    public String setTotem(Map<String, Long> values, List<String> removed) {
         if (cluster.practice() != null) {
             return quorate("config advise");
         }
+        String removals = removed.stream().map(key -> "/^\\s*" + key + ":/d; ").collect(Collectors.joining());
         String expression = new TreeMap<>(values)
                 .entrySet().stream()
                         .map(each -> "/^\\s*" + each.getKey() + ":/d; s/^totem\\s*\\{/&\\n  " + each.getKey() + ": "
                                 + each.getValue() + '/')
-                        .collect(Collectors.joining("; "));
+                        .collect(Collectors.joining("; ", removals, ""));
         long version = cluster.own().facts().settings().version() + 1;
         String edit = "sed -E -e " + TextFormatting.quoted(expression) + " -e "
                 + TextFormatting.quoted("s/(config_version:).*/\\1 " + version + '/');

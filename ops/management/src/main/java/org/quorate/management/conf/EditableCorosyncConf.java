@@ -136,6 +136,10 @@ public final class EditableCorosyncConf {
         return !sections("quorum", "device").isEmpty();
     }
 
+    public String quorumDevice(String key, String absent) {
+        return hasQuorumDevice() ? value(sections("quorum", "device").getLast(), key, absent) : absent;
+    }
+
     private List<Section> deviceNet() {
         return sections("quorum", "device").stream()
                 .flatMap(device -> device.sections("net").stream())

@@ -42,11 +42,8 @@ final class FailoverAdvice {
                 TotemKeys.CONSENSUS_MS,
                 TotemKeys.SILENCE_TIMEOUT_MS)) {
             String value = conf.totem(key.path().substring("totem.".length()), "");
-            if (value.matches("[0-9]{1,9}")) {
-                map.set(key.path(), CmapValue.ofInteger(key.type(), Long.parseLong(value)));
-            } else if (!value.isEmpty()) {
-                throw new OperationException(
-                        FILE + ": " + key.path() + " is '" + value + "', which is not a number of up to nine digits");
+            if (!value.isEmpty()) {
+                map.set(key.path(), CmapValue.ofInteger(key.type(), number(key.path(), value)));
             }
         }
         int nodes = conf.nodes().size();
@@ -57,6 +54,17 @@ final class FailoverAdvice {
                 totem.number(TotemKeys.TOKEN_MS),
                 totem.number(TotemKeys.CONSENSUS_MS),
                 totem.number(TotemKeys.SILENCE_TIMEOUT_MS),
-                conf.hasQuorumDevice());
+                conf.hasQuorumDevice()
+                        ? FailoverTime.deviceMillisOf(
+                                number("quorum.device.timeout", conf.quorumDevice("timeout", "0")))
+                        : 0);
+    }
+
+    private static long number(String key, String value) throws OperationException {
+        if (!value.matches("[0-9]{1,9}")) {
+            throw new OperationException(
+                    FILE + ": " + key + " is '" + value + "', which is not a number of up to nine digits");
+        }
+        return Long.parseLong(value);
     }
 }

@@ -62,7 +62,7 @@ record OptionOperations(HaFiles files, OperatorConsole console) {
                 + " s) interrupts the services of every node without a working fence device."
                 + " They are paused, or killed if that is not safe, and a node with a container is reset.\nA node with a tested fence device still tolerates "
                 + patient + " s if all nodes are cut off, but is powered off within " + failoverSeconds
-                + " s if it is cut off from a majority.\n"
+                + " s if it is cut off from a majority, or once the ring has evicted it if that takes longer.\n"
                 + (unfenced.isEmpty()
                         ? "Every node has a fence device."
                         : "Nodes without a fence device: " + String.join(", ", unfenced) + '.')

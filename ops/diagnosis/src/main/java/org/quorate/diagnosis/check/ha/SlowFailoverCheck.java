@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.check.ha;
 
+import java.util.List;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
@@ -38,6 +39,6 @@ public final class SlowFailoverCheck extends HealthCheck {
                 .suggestFix(
                         time.advice(),
                         new CommandRisk("a node that stalls for longer than the new timeout, which is then evicted"),
-                        exam.commands().setTotem(time.cure()));
+                        exam.commands().setTotem(time.cure(), List.of("consensus")));
     }
 }

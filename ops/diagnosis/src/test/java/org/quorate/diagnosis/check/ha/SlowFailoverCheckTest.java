@@ -6,6 +6,7 @@ import static org.quorate.diagnosis.check.ha.FakeHaCluster.leased;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -18,7 +19,9 @@ class SlowFailoverCheckTest {
         Finding finding = cluster.first(new SlowFailoverCheck(), Severity.WARNING);
 
         assertThat(finding.headline()).contains("up to 33 s instead of 20 s");
-        assertThat(finding.command()).contains("token: 6000/", "token_coefficient: 0/", "consensus: 7200/");
+        assertThat(finding.command())
+                .contains("token: 6000/", "token_coefficient: 0/", "consensus:/d")
+                .doesNotContain("consensus: ");
     }
 
     @Test
@@ -39,5 +42,16 @@ class SlowFailoverCheckTest {
     @Test
     void aSilenceTimeoutEndsItToo() {
         assertSilent(cluster.confAll("totem.silence_timeout", "10000"));
+    }
+
+    @Test
+    void theTimeoutOfAQdeviceCounts() {
+        cluster.confAll("quorum.device.model", "net").confAll("quorum.device.timeout", "20000");
+
+        assertThat(HaOverview.current(cluster.facts())
+                        .flatMap(HaOverview::missedFailoverTime)
+                        .orElseThrow()
+                        .describe())
+                .contains("47 s instead of 44 s", "the lease is longer by token + consensus");
     }
 }
