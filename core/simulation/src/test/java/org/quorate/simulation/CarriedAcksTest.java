@@ -8,6 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.base.StatusCode;
 import org.quorate.base.wire.Endian;
 import org.quorate.clusterfs.commit.CommitAck;
@@ -125,6 +127,21 @@ class CarriedAcksTest {
         ring.send(1, CHANGE);
 
         assertThat(ring.settle()).containsExactly("change of 1", "preview of 4", "bundle of 5");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, bundle of 3", "3000, change of 1"})
+    void theTokenWaitsForASlowWriterOnlyAfterASlowRotation(long ackMicros, String next) {
+        Ring ring = new Ring(SimulatedClusterBuilder.ofNodes(3), 3);
+        ring.acknowledge(1, 1, 2, 3);
+        assertThat(ring.settle()).containsExactly("bundle of 3");
+        ring.acknowledgesAfterNanos = ackMicros * 1000;
+        ring.send(1, CHANGE);
+        assertThat(ring.cluster.runUntil(() -> ring.received.contains("preview of 2"), 100))
+                .isTrue();
+        ring.cluster.schedule(ring.cluster.nowNanos() + 2_500_000, () -> ring.send(1, CHANGE));
+
+        assertThat(ring.settle()).startsWith(next);
     }
 
     @Test

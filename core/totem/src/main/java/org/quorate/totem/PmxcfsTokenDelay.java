@@ -15,11 +15,11 @@ import org.quorate.totem.wire.OrfToken;
  * network, and all guarantees still hold.
  */
 final class PmxcfsTokenDelay {
-    /** A token waits at most this long for a change, or for an acknowledgement that is multicast. */
+    /** A token waits at most this long if each acknowledgement is multicast. */
     private static final long LIMIT_NANOS = 1_000_000;
 
-    /** An acknowledgement that misses its bundle costs a rotation and a second bundle for all, so it is worth a longer wait. */
-    private static final long CARRIED_ACK_LIMIT_NANOS = 4_000_000;
+    /** A message that misses a bundle costs a rotation and a second bundle for all, so it is worth a longer wait. */
+    private static final long BUNDLED_LIMIT_NANOS = 4_000_000;
 
     /** The delays at all members together may take this many ns per ms of the token timeout, that is, a tenth of it. */
     private static final long NANOS_PER_TIMEOUT_MS = 100_000;
@@ -37,6 +37,7 @@ final class PmxcfsTokenDelay {
     private final byte[] tokenBytes = new byte[OrfToken.MAX_BYTES];
     private boolean isWaiting;
     private long arrivalNanos;
+    private long lastVisitNanos;
     private long ackLimitNanos;
 
     /** Whether a change was delivered that the file system has not acknowledged. */
@@ -88,7 +89,7 @@ final class PmxcfsTokenDelay {
         if (share < LIMIT_NANOS) {
             return 0;
         }
-        return areAcksCarried ? Math.min(share, CARRIED_ACK_LIMIT_NANOS) : LIMIT_NANOS;
+        return areAcksCarried ? Math.min(share, BUNDLED_LIMIT_NANOS) : LIMIT_NANOS;
     }
 
     void waitAsInLayout8() {
@@ -161,7 +162,9 @@ final class PmxcfsTokenDelay {
         if (isAckDue && !isAckQueued) {
             return ackLimitNanos - waited;
         }
-        return awaitsChange() ? LIMIT_NANOS - waited : 0;
+        // The next change may never come, and the others see the last one only after this wait. So it lasts no longer
+        // than the rotation that it can save.
+        return awaitsChange() ? Math.clamp(arrivalNanos - lastVisitNanos, LIMIT_NANOS, ackLimitNanos) - waited : 0;
     }
 
     /** Returns whether this node is the only writer, and one of its callers has not sent its next change yet. */
@@ -183,6 +186,7 @@ final class PmxcfsTokenDelay {
     }
 
     private void resetCounts() {
+        lastVisitNanos = timers.nowNanos();
         sharedVisits = othersDelivered > 0 && !waitsInVain ? SHARED_VISITS : Math.max(0, sharedVisits - 1);
         isAckQueued = false;
         ownDelivered = 0;
