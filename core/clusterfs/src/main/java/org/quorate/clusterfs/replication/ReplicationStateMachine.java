@@ -150,7 +150,7 @@ final class ReplicationStateMachine {
     }
 
     void tick() {
-        syncRequests.flush();
+        syncRequests.tick();
         verifier.tick(clockReading);
         policy.tick();
     }

@@ -11,8 +11,12 @@ import org.quorate.clusterfs.message.SyncEpoch;
  * therefore never completes.
  */
 final class SyncRequests {
+    /** A request that has not come back after this many ticks no longer holds up the next, because it may be lost. */
+    private static final int LOST_AFTER_TICKS = 3;
+
     private final ReplicationStateMachine machine;
     private boolean isUnderWay;
+    private int ticksUnderWay;
     private @Nullable SyncEpoch deferred;
 
     SyncRequests(ReplicationStateMachine machine) {
@@ -34,11 +38,18 @@ final class SyncRequests {
             deferred = epoch;
         } else {
             isUnderWay = true;
+            ticksUnderWay = 0;
             machine.sendSyncStart(epoch);
         }
     }
 
-    /** Sends the deferred request. This is due before any request is answered, and at each tick, in case the one in flight was lost. */
+    void tick() {
+        if (isUnderWay && ++ticksUnderWay == LOST_AFTER_TICKS) {
+            flush();
+        }
+    }
+
+    /** Sends the deferred request. This is due before any request is answered. */
     void flush() {
         SyncEpoch next = deferred;
         reset();

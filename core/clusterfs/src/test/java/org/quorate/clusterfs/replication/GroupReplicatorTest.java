@@ -83,12 +83,14 @@ class GroupReplicatorTest {
     }
 
     @Test
-    void aLostRequestForStatesHoldsUpTheNextOnlyUntilATick() throws Exception {
+    void aLostRequestForStatesHoldsUpTheNextOnlyForThreeTicks() throws Exception {
         SimulatedCpgGroup group = new SimulatedCpgGroup(3, 1, ReplicationSettings.DEFAULT);
         group.node(1).silent = true;
         group.changeMembershipInBurst(2);
         group.node(1).silent = false;
-        group.tick();
+        for (int i = 0; i < 3; i++) {
+            group.tick();
+        }
         group.settle();
 
         assertEqual(group);
