@@ -22,6 +22,7 @@ public final class PmxcfsNode implements AutoCloseable {
     private final Path directory;
     private final Path corosyncConf;
     private QuorateBuild build = QuorateBuild.CURRENT;
+    private List<String> standingFlags = List.of();
     private @Nullable Path original;
     private @Nullable Process process;
 
@@ -77,6 +78,11 @@ public final class PmxcfsNode implements AutoCloseable {
         build = next;
     }
 
+    /** Makes pmxcfs keep no RRD files, from its next start on. */
+    public void disableRrd() {
+        standingFlags = List.of("--no-rrd");
+    }
+
     private void prepare(String text) throws IOException {
         Files.createDirectories(corosyncConf.getParent());
         Files.writeString(corosyncConf, text);
@@ -120,8 +126,10 @@ public final class PmxcfsNode implements AutoCloseable {
         try {
             Files.createDirectories(directory);
             Files.deleteIfExists(pidFile());
-            process = new ProcessBuilder(ExternalCommand.asService(node.asLocalClient(
-                            Stream.concat(command().stream(), flags.stream()).toList())))
+            process = new ProcessBuilder(
+                            ExternalCommand.asService(node.asLocalClient(Stream.of(command(), standingFlags, flags)
+                                    .flatMap(List::stream)
+                                    .toList())))
                     .redirectInput(Path.of("/dev/null").toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(

@@ -54,6 +54,8 @@ class ManyFileSystemsTest extends InteropTest {
 
     @Test
     void onlyTheLostNodeIsEvictedAndNoWriteFailsOrIsLost() throws Exception {
+        // Each node would create the RRD files of all guests, together 15 GB on one disk.
+        cluster.mounts().forEach(mount -> mount.process().disableRrd());
         phase("cold start", () -> {
             cluster.ring().startAll();
             RecordedMount.startAll(cluster.mounts());
