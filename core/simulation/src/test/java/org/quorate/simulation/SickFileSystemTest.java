@@ -347,7 +347,7 @@ class SickFileSystemTest {
                 at 32300ms files 2 stopped
                 at 33s files 1 sound
                 at 37s start 3
-                seed 3
+                seed 13
                 """, 41);
 
         assertThat(nodesOf(files.syncs(), 33, 37)).containsExactly(1);
