@@ -4,24 +4,14 @@ import java.util.function.Function;
 
 /** The result of decoding bytes: either a value or the reason to log. */
 public sealed interface Decoded<T> {
-    record Value<T>(T value) implements Decoded<T> {
-        @Override
-        public T orThrow() {
-            return value;
-        }
-    }
+    record Value<T>(T value) implements Decoded<T> {}
 
     /**
      * The bytes are invalid.
      *
      * @param reason the text to log, which is that of pmxcfs where pmxcfs has one
      */
-    record Malformed<T>(String reason) implements Decoded<T> {
-        @Override
-        public T orThrow() {
-            throw new IllegalArgumentException(reason);
-        }
-    }
+    record Malformed<T>(String reason) implements Decoded<T> {}
 
     static <T> Decoded<T> of(T value) {
         return new Value<>(value);
@@ -36,7 +26,12 @@ public sealed interface Decoded<T> {
      *
      * @throws IllegalArgumentException with the reason, if the bytes were malformed
      */
-    T orThrow();
+    default T orThrow() {
+        if (this instanceof Value<T> decoded) {
+            return decoded.value();
+        }
+        throw new IllegalArgumentException(((Malformed<T>) this).reason());
+    }
 
     /** Applies a function to the value, if there is one. */
     default <R> Decoded<R> map(Function<T, R> function) {
