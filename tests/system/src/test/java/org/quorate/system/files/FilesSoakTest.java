@@ -4,6 +4,7 @@ import static org.quorate.system.NodeImplementation.QUORATE;
 import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -51,6 +52,13 @@ class FilesSoakTest extends InteropTest {
     @Test
     void guaranteesHoldOnFiveNodesOfBothKinds() throws Exception {
         soak("files-soak-mixed", LONG_RUN, EnumSet.allOf(Fault.class), List.of(QUORATE, REAL, QUORATE, QUORATE, REAL));
+    }
+
+    /** Acknowledgements ride on the token only in a ring without corosync. */
+    @Tag("soak")
+    @Test
+    void guaranteesHoldOnFiveQuorateNodes() throws Exception {
+        soak("files-soak-five", LONG_RUN, EnumSet.allOf(Fault.class), Collections.nCopies(5, QUORATE));
     }
 
     private static void soak(String name, Duration usualLength, Set<Fault> faults, List<NodeImplementation> kinds)
