@@ -424,7 +424,7 @@ public final class FileSystemSimulation implements SimulationObserver {
         if (process != null) {
             byte[] message = new byte[length];
             System.arraycopy(buffer, offset, message, 0, length);
-            process.delivered(client, new CpgProcessId(senderNodeId, pid), message);
+            process.groups().delivered(client, new CpgProcessId(senderNodeId, pid), message);
         }
     }
 
@@ -432,7 +432,7 @@ public final class FileSystemSimulation implements SimulationObserver {
     public void onConfiguration(SimulatedNode node, long client, CpgConfiguration change) {
         SimulatedPmxcfsProcess process = machine(node.nodeId()).process();
         if (process != null) {
-            process.changed(client, change);
+            process.groups().changed(client, change);
         }
     }
 

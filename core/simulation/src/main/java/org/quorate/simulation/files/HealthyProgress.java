@@ -100,7 +100,7 @@ final class HealthyProgress {
         SimulatedNode node = all.cluster().node(process.nodeId());
         int[] members = node.node().services().quorum().view();
         return node.isQuorate()
-                && !process.hasLeftWithin(REJOIN_NANOS)
+                && !process.groups().hasLeftWithin(REJOIN_NANOS)
                 && Arrays.stream(members).allMatch(id -> isStable(all.cluster().node(id), ring, members))
                 && process.newerFilesOn().isEmpty()
                 && !all.history().isMixed(process)

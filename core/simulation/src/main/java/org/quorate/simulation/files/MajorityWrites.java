@@ -14,7 +14,7 @@ final class MajorityWrites {
     /** Returns the violation, or null if there is none. */
     static @Nullable InvariantViolation violation(
             FileSystemSimulation all, WriteAcknowledgement write, SimulatedPmxcfsProcess process) {
-        if (!process.isQuorate() || process.quorateDeliveryNanos() < write.askedNanos()) {
+        if (!process.isQuorate() || process.groups().quorateDeliveryNanos() < write.askedNanos()) {
             return new InvariantViolation("MajorityWrites", "a write was acknowledged without quorum: " + write);
         }
         if (process.needsMajority() && !all.isMajority(process.members())) {

@@ -15,28 +15,30 @@ final class NoNeedlessEviction {
     private static final long SILENT_NANOS = 1_300_000_000L;
 
     private final FileSystemSimulation all;
-    private final SimulatedPmxcfsProcess process;
+    private final int nodeId;
+    private final ProcessScheduler scheduler;
     private boolean hasMissedProbe;
 
-    NoNeedlessEviction(FileSystemSimulation all, SimulatedPmxcfsProcess process) {
+    NoNeedlessEviction(FileSystemSimulation all, int nodeId, ProcessScheduler scheduler) {
         this.all = all;
-        this.process = process;
+        this.nodeId = nodeId;
+        this.scheduler = scheduler;
     }
 
     void delivered(byte[] message) {
         if (ByteBuffer.wrap(message).order(ByteOrder.LITTLE_ENDIAN).getShort() == DcdbExtensionMessage.PROBE) {
-            all.schedule(SILENT_NANOS, () -> hasMissedProbe |= process.isHeldUp());
+            all.schedule(SILENT_NANOS, () -> hasMissedProbe |= scheduler.isHeldUp());
         }
     }
 
     /** Checks the eviction that ends the membership. Returns the violation, or null if there is none. */
     @Nullable
     InvariantViolation evicted() {
-        return hasMissedProbe || process.isPaused()
+        return hasMissedProbe || scheduler.isPaused()
                 ? null
                 : new InvariantViolation(
                         "NoNeedlessEviction",
                         "at %d ms, the healthy file system of node %d was evicted"
-                                .formatted(all.nowNanos() / 1_000_000, process.nodeId()));
+                                .formatted(all.nowNanos() / 1_000_000, nodeId));
     }
 }

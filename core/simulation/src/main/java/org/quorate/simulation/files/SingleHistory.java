@@ -148,7 +148,7 @@ final class SingleHistory {
         Commit commit = commitOf(process, treeRevision);
         Set<Integer> keepers = commit.keepers();
         commits.put(treeRevision, commit);
-        if (!process.wasGroupQuorate()) {
+        if (!process.groups().wasGroupQuorate()) {
             return violation("node %d shows version %d, which the group %s has made without quorum"
                     .formatted(process.nodeId(), treeRevision.version(), group));
         }
