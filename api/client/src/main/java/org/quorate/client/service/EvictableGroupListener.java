@@ -2,7 +2,12 @@ package org.quorate.client.service;
 
 import org.quorate.client.GroupListener;
 
-/** The listener of pmxcfs, whose join lets the daemon evict it if it does not answer a probe (spec 30 §3.9). */
+/**
+ * The listener of pmxcfs, whose join lets the daemon evict it if it does not answer a probe (spec 30 §3.9).
+ *
+ * <p>As with libcpg, its join returns as soon as the daemon has accepted it. The membership begins with the first change that lists the
+ * process, which takes as long as the ring stalls.
+ */
 public interface EvictableGroupListener extends GroupListener {
     /**
      * Supplies the means to leave in place of an eviction. It is called before the join.

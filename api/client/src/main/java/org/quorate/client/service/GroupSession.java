@@ -92,18 +92,13 @@ final class GroupSession implements Group, ServiceListener {
         this.session = new ServiceSession(endpoint, CorosyncService.CPG, options, this);
     }
 
-    /** Joins the group, and returns when this process is a member. */
+    /** Joins the group, and returns when this process is a member. An {@link EvictableGroupListener} does not wait for that. */
     GroupSession open() {
         boolean done = false;
         try {
             session.open();
-            if (!changes.await(
-                    () -> joined || session.isClosed(), options.callTimeout().toNanos())) {
-                throw new ClusterTimeoutException("joining group '" + name + "': not a member after "
-                        + options.callTimeout().toMillis() + " ms; a new ring may be forming");
-            }
-            if (!joined) {
-                int _ = session.bufferBytes(); // This throws the reason why the session was closed.
+            if (!(listener instanceof EvictableGroupListener)) {
+                awaitMembership();
             }
             done = true;
             return this;
@@ -114,6 +109,17 @@ final class GroupSession implements Group, ServiceListener {
             if (!done) {
                 session.close();
             }
+        }
+    }
+
+    private void awaitMembership() throws InterruptedException {
+        if (!changes.await(
+                () -> joined || session.isClosed(), options.callTimeout().toNanos())) {
+            throw new ClusterTimeoutException("joining group '" + name + "': not a member after "
+                    + options.callTimeout().toMillis() + " ms; a new ring may be forming");
+        }
+        if (!joined) {
+            int _ = session.bufferBytes(); // This throws the reason why the session was closed.
         }
     }
 
@@ -347,6 +353,11 @@ final class GroupSession implements Group, ServiceListener {
             return;
         }
         closed = true;
+        if (!members.contains(self()) && !joined) {
+            // The node refuses a leave until the join has been delivered, but the end of the connection undoes it.
+            session.close();
+            return;
+        }
         try {
             leaveRequest().run();
             if (!session.isReader()) {

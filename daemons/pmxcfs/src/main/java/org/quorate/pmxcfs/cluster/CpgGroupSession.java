@@ -104,9 +104,9 @@ final class CpgGroupSession implements EvictableGroupListener {
     }
 
     /**
-     * Joins the group, and waits until this process is a member.
+     * Asks to join the group. It does not wait for the ring, because the calling thread also passes on the quorum verdicts.
      *
-     * @throws ClusterException if the join fails
+     * @throws ClusterException if the daemon does not accept the join
      */
     void join(Cluster cluster, int pid) {
         self = new Member(cluster.localNode(), pid);
