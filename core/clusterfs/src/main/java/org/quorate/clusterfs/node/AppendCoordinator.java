@@ -85,7 +85,6 @@ final class AppendCoordinator {
 
     private final Tree tree;
     private final BiConsumer<Operation, Consumer<Result>> group;
-    private final long answerWithin;
 
     private final AtomicAppend atomic;
 
@@ -108,14 +107,11 @@ final class AppendCoordinator {
      * Creates the coordinator for a tree.
      *
      * @param group replicates a change to all members and reports its result
-     * @param answerWithin the number of seconds after which a caller gets EBUSY
      */
-    AppendCoordinator(
-            Tree tree, BiConsumer<Operation, Consumer<Result>> group, AtomicAppend atomic, long answerWithin) {
+    AppendCoordinator(Tree tree, BiConsumer<Operation, Consumer<Result>> group, AtomicAppend atomic) {
         this.tree = tree;
         this.group = group;
         this.atomic = atomic;
-        this.answerWithin = answerWithin;
     }
 
     /** Returns whether a member holds or waits for a turn to append to the file. */
@@ -345,8 +341,8 @@ final class AppendCoordinator {
         waiting.forEach(append -> append.caller.accept(Result.refused(Errno.EACCES)));
     }
 
-    /** Times out overdue appends. The caller runs this about once a second. */
-    void tick() {
+    /** Fails the appends that have waited for this many seconds. The caller runs this about once a second. */
+    void tick(long answerWithin) {
         List<Append> expired = new ArrayList<>();
         Iterator<Append> each = own.values().iterator();
         while (each.hasNext()) {

@@ -29,6 +29,7 @@ import org.quorate.clusterfs.replication.QdeviceTimeouts;
 import org.quorate.clusterfs.replication.ReplicatedState;
 import org.quorate.clusterfs.replication.ReplicationProgress;
 import org.quorate.clusterfs.replication.ReplicationSettings;
+import org.quorate.clusterfs.replication.RingTimeouts;
 import org.quorate.clusterfs.replication.SyncMode;
 import org.quorate.clusterfs.replication.TreeReplication;
 import org.quorate.clusterfs.replication.VoteLayout;
@@ -65,6 +66,7 @@ public final class ReplicatedTreeWriter implements Writing {
     private @Nullable CpgProcessId self;
     private @Nullable CommittingMember committing;
     private boolean quorate;
+    private RingTimeouts ringTimeouts = RingTimeouts.UNKNOWN;
     private QdeviceTimeouts deviceTimeouts = QdeviceTimeouts.DEFAULT;
     private long seenVersion;
     private long lastChange;
@@ -100,7 +102,7 @@ public final class ReplicatedTreeWriter implements Writing {
         this.clock = clock;
         this.log = log;
         this.replicatedTree = new TreeReplication(tree, new Votes(), confListener, log);
-        this.appends = new AppendCoordinator(tree, this::change, this::appendUnlessMixed, settings.answerWithin());
+        this.appends = new AppendCoordinator(tree, this::change, this::appendUnlessMixed);
         replicatedTree.setDeliveryListener(appends::delivering);
         applications.put(PmxcfsGroup.DCDB, replicatedTree);
         applications.put(PmxcfsGroup.KVSTORE, new StatusReplication(status, address, log));
@@ -289,12 +291,17 @@ public final class ReplicatedTreeWriter implements Writing {
 
     @Override
     public void tick() {
-        replications.values().forEach(groupReplicator -> groupReplicator.tick(clock.get()));
+        // Proxmox's pmxcfs lets a call wait until the ring has evicted a lost node, so no call may fail before that.
+        long answerWithin = Math.max(settings.answerWithin(), ringTimeouts.recoverySeconds(deviceTimeouts));
+        for (GroupReplicator groupReplicator : replications.values()) {
+            groupReplicator.setAnswerWithin(answerWithin);
+            groupReplicator.tick(clock.get());
+        }
         if (committing != null) {
-            committing.tick();
+            committing.tick(answerWithin);
         }
         appends.setTime(clock.get().elapsed());
-        appends.tick();
+        appends.tick(answerWithin);
         noteChange();
     }
 
@@ -425,8 +432,9 @@ public final class ReplicatedTreeWriter implements Writing {
         return progress().filter(now -> !now.newerFilesOn().isEmpty()).isPresent();
     }
 
-    public void deviceTimeoutsChanged(QdeviceTimeouts timeouts) {
-        deviceTimeouts = timeouts;
+    public void timeoutsChanged(RingTimeouts ring, QdeviceTimeouts device) {
+        ringTimeouts = ring;
+        deviceTimeouts = device;
     }
 
     public void clusterChanged(ClusterInformation information) {

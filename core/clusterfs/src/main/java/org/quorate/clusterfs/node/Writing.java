@@ -43,7 +43,7 @@ public interface Writing {
      * that, and on this node's disk otherwise.
      *
      * @param caller receives EIO if the changes cannot be stored or were lost in a merge, and EBUSY without quorum or if
-     *     too few disks have them after 30 s. A writer without a disk always answers EIO
+     *     too few disks have them in time. A writer without a disk always answers EIO
      */
     default void sync(Consumer<Result> caller) {
         caller.accept(Result.refused(Errno.EIO));

@@ -17,7 +17,6 @@ import org.quorate.clusterfs.tree.Result;
 public final class CommittingMember {
     private final GroupReplicator replicator;
     private final CommitLogDeliveryPolicy policy;
-    private final ReplicationSettings settings;
 
     /**
      * Creates a member that has not joined its group yet.
@@ -42,7 +41,6 @@ public final class CommittingMember {
                 settings,
                 machine -> new CommitLogDeliveryPolicy(machine, files, commits, archive, disk));
         this.policy = (CommitLogDeliveryPolicy) replicator.policy();
-        this.settings = settings;
     }
 
     public GroupReplicator replicator() {
@@ -61,8 +59,8 @@ public final class CommittingMember {
     }
 
     /** Runs the timeouts of {@link #sync}, also outside of the group. It is called after each tick of the replicator. */
-    public void tick() {
-        policy.fsync().tick(settings.answerWithin());
+    public void tick(long answerWithin) {
+        policy.fsync().tick(answerWithin);
     }
 
     /** Ends the wait for nodes that may have newer files, and returns whether there was one. */

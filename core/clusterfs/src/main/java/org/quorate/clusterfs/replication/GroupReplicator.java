@@ -26,6 +26,7 @@ public final class GroupReplicator {
     private final PendingWriteCallers calls = new PendingWriteCallers();
 
     private ClockReading clockReading = new ClockReading(0, 0);
+    private long answerWithin;
     private boolean joined;
     private boolean leaving;
     private long lastTry;
@@ -68,6 +69,7 @@ public final class GroupReplicator {
         this.group = group;
         this.connection = connection;
         this.settings = settings;
+        this.answerWithin = settings.answerWithin();
         this.replicatedState = replicatedState;
         this.machine = new ReplicationStateMachine(
                 group, self, replicatedState, connection, new Owner(), log, settings, policy);
@@ -84,6 +86,11 @@ public final class GroupReplicator {
     void setTime(ClockReading time) {
         clockReading = time;
         machine.setTime(time);
+    }
+
+    /** Replaces {@link ReplicationSettings#answerWithin}, also for the callers that are waiting. */
+    public void setAnswerWithin(long seconds) {
+        answerWithin = seconds;
     }
 
     /** Joins the group for the first time. */
@@ -183,14 +190,14 @@ public final class GroupReplicator {
         if (isReady()) {
             lastReady = time.elapsed();
         }
-        int expired = calls.expire(clockReading.elapsed() - settings.answerWithin());
+        int expired = calls.expire(clockReading.elapsed() - answerWithin);
         if (expired > 0) {
             WaitReason waitReason = machine.waitReason();
             machine.log(
                     new ReplicationEvent.CallersTimedOut(waitReason.nodeIds()),
                     Level.WARNING,
                     "returned EBUSY to %d requests after waiting %d s: %s"
-                            .formatted(expired, settings.answerWithin(), waitReason.text()));
+                            .formatted(expired, answerWithin, waitReason.text()));
         }
         if (joined) {
             machine.tick();
@@ -203,7 +210,7 @@ public final class GroupReplicator {
      * group, and between a membership change and the end of the exchange, so that all members order it the same way.
      *
      * @param body must not be modified afterwards
-     * @param caller receives the result within {@link ReplicationSettings#answerWithin} seconds. The result is EBUSY if the
+     * @param caller receives the result within the {@linkplain #setAnswerWithin call timeout}. The result is EBUSY if the
      *     message was not seen to be applied; a message that was already sent may still be applied
      */
     public void send(int subtype, byte[] body, ClockReading time, Consumer<Result> caller) {

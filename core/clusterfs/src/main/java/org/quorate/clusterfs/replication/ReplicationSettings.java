@@ -7,7 +7,7 @@ package org.quorate.clusterfs.replication;
  * @param verifyAfterExchange whether to verify also at the end of each exchange
  * @param rejoinAfter the minimum time between attempts to join; a member that finds its state to differ rejoins at once
  *     the first time
- * @param answerWithin the longest time that a caller waits
+ * @param answerWithin the longest time that a caller waits, unless {@link RingTimeouts#recoverySeconds} is longer
  */
 public record ReplicationSettings(long verifyEvery, boolean verifyAfterExchange, long rejoinAfter, long answerWithin) {
     /** The settings of pmxcfs, except that callers do not wait forever and trees are verified after each exchange. */

@@ -14,6 +14,7 @@ import org.quorate.clusterfs.message.PmxcfsGroup;
 import org.quorate.clusterfs.node.SteppedFakeGroup.Member;
 import org.quorate.clusterfs.node.WriteQuorumRule.Count;
 import org.quorate.clusterfs.replication.QdeviceTimeouts;
+import org.quorate.clusterfs.replication.RingTimeouts;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.StoreException;
 
@@ -244,7 +245,7 @@ class StaleFilesTest extends SteppedGroupTestBase {
     @CsvSource({"0, 10000", "55, 2000", "100, 40000"})
     void theSurvivorWritesWhenTheQdeviceVotesForIt(int seconds, int timeout) throws Exception {
         begin(2);
-        b.writing.deviceTimeoutsChanged(new QdeviceTimeouts(timeout, 30_000));
+        b.writing.timeoutsChanged(RingTimeouts.UNKNOWN, new QdeviceTimeouts(timeout, 30_000));
         formWithDevice(a, b);
         create(b, "interrupted");
         form(false, b);

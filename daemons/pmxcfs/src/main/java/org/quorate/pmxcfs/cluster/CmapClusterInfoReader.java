@@ -12,11 +12,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.client.ClusterMap;
 import org.quorate.clusterfs.replication.QdeviceTimeouts;
+import org.quorate.clusterfs.replication.RingTimeouts;
 import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.host.DefaultPaths;
 
-/** Reads the cluster's name and nodes from corosync's cmap (spec 60 §8.2). */
+/** Reads the cluster's name, nodes and timeouts from corosync's cmap (spec 60 §8.2). */
 final class CmapClusterInfoReader {
     private static final String NODES = "nodelist.node.";
     private static final int DEFAULT_VOTES = 1;
@@ -44,6 +45,10 @@ final class CmapClusterInfoReader {
                 map.get("totem.cluster_name").map(CmapValue::asString).orElse(""),
                 map.get("totem.config_version").map(CmapValue::asLong).orElse(0L),
                 nodes);
+    }
+
+    static RingTimeouts ringTimeouts(ClusterMap map) {
+        return new RingTimeouts(number(map, RingTimeouts.TOKEN_KEY, 0), number(map, RingTimeouts.CONSENSUS_KEY, 0));
     }
 
     static QdeviceTimeouts deviceTimeouts(ClusterMap map) {

@@ -33,6 +33,7 @@ import org.quorate.clusterfs.node.WriteQuorumRule;
 import org.quorate.clusterfs.replication.CpgGroupConnection;
 import org.quorate.clusterfs.replication.DeliveredMessage;
 import org.quorate.clusterfs.replication.QdeviceTimeouts;
+import org.quorate.clusterfs.replication.RingTimeouts;
 import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.config.cmap.JoinCountReader;
 import org.quorate.host.ServiceProblem;
@@ -64,6 +65,10 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
      * memory, because reading is faster than applying.
      */
     private static final long MOST_WAITING_BYTES = 4 << 20;
+
+    /** The timeouts can be set in a running corosync without a new version. */
+    private static final List<String> TRACKED_KEYS = List.of(
+            "totem.config_version", RingTimeouts.TOKEN_KEY, RingTimeouts.CONSENSUS_KEY, "quorum.device.timeout");
 
     private final Supplier<Cluster> connecting;
     private final ReplicatedTreeWriter writing;
@@ -198,8 +203,9 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
             CpgProcessId self = new CpgProcessId(made.localNode(), pid);
             made.configuration()
                     .trackPrefix("nodelist.node.", (key, now, before) -> commands.add(this::readConfiguration));
-            made.configuration()
-                    .track("totem.config_version", (key, now, before) -> commands.add(this::readConfiguration));
+            for (String tracked : TRACKED_KEYS) {
+                made.configuration().track(tracked, (key, now, before) -> commands.add(this::readConfiguration));
+            }
             made.configuration()
                     .track(
                             "config.reload_in_progress",
@@ -441,8 +447,9 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
 
     private void readConfiguration() {
         query("reading the configuration", present -> {
-            QdeviceTimeouts timeouts = CmapClusterInfoReader.deviceTimeouts(present.configuration());
-            runOnOwner(() -> writing.deviceTimeoutsChanged(timeouts));
+            RingTimeouts ofRing = CmapClusterInfoReader.ringTimeouts(present.configuration());
+            QdeviceTimeouts ofDevice = CmapClusterInfoReader.deviceTimeouts(present.configuration());
+            runOnOwner(() -> writing.timeoutsChanged(ofRing, ofDevice));
             ClusterInformation read = CmapClusterInfoReader.read(present.configuration());
             if (!read.equals(information)) {
                 information = read;
@@ -461,7 +468,8 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
                 try {
                     present.administration().reload();
                     reload = CorosyncConfGuard.ReloadStatus.DONE;
-                } catch (RequestRefusedException refused) {
+                } catch (RequestRefusedException | ClusterTimeoutException refused) {
+                    // A ring that takes long to synchronize is no reason to leave the groups.
                     log.log(Domain.DCDB, Level.CRIT, "corosync refused to reload: " + refused.getMessage());
                 }
             });

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -15,8 +16,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +31,7 @@ import org.quorate.client.ClusterTimeoutException;
 import org.quorate.client.Group;
 import org.quorate.client.GroupChange;
 import org.quorate.client.GroupListener;
+import org.quorate.client.MapListener;
 import org.quorate.client.Member;
 import org.quorate.client.Quorum;
 import org.quorate.client.VoteInfo;
@@ -38,8 +42,11 @@ import org.quorate.clusterfs.node.ReplicatedTreeWriter;
 import org.quorate.clusterfs.replication.ClockReading;
 import org.quorate.clusterfs.replication.ReplicationSettings;
 import org.quorate.clusterfs.status.NodeStatus;
+import org.quorate.clusterfs.tree.Operation;
+import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.TreeStore;
 import org.quorate.config.cmap.CmapValue;
 
@@ -62,18 +69,27 @@ class CorosyncConnectionTest {
     private final Semaphore cmapTimeouts = new Semaphore(0);
     private volatile boolean hasDeviceVote = true;
 
+    private final Map<String, CmapValue> cmap = new ConcurrentHashMap<>();
+    private final Map<String, MapListener> trackers = new ConcurrentHashMap<>();
+    private final AtomicLong seconds = new AtomicLong();
+    private ReplicatedTreeWriter writer;
+
     private static <T> T fake(Class<T> type, InvocationHandler calls) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
     }
 
     private ClusterMap configuration() {
-        CmapValue keyFile = CmapValue.string(directory.resolve("authkey").toString());
+        cmap.put("totem.keyfile", CmapValue.string(directory.resolve("authkey").toString()));
         return fake(ClusterMap.class, (_, method, arguments) -> switch (method.getName()) {
             case "get" -> {
                 if (cmapTimeouts.tryAcquire()) {
                     throw new ClusterTimeoutException("the node still answers CS_ERR_TRY_AGAIN");
                 }
-                yield Optional.of(keyFile).filter(_ -> arguments[0].equals("totem.keyfile"));
+                yield Optional.ofNullable(cmap.get((String) arguments[0]));
+            }
+            case "track" -> {
+                trackers.put((String) arguments[0], (MapListener) arguments[1]);
+                yield null;
             }
             case "entries" -> new TreeMap<>();
             default -> null;
@@ -99,6 +115,7 @@ class CorosyncConnectionTest {
                 yield null;
             }
             case "configuration" -> configuration();
+            case "administration" -> throw new ClusterTimeoutException("the node still answers CS_ERR_TRY_AGAIN");
             case "join" -> join((String) arguments[0], (GroupListener) arguments[1]);
             case "close" -> {
                 members.clear();
@@ -165,9 +182,10 @@ class CorosyncConnectionTest {
 
     @Test
     void aLongSynchronizationOfTheRingDoesNotEndTheMembership() throws Exception {
-        try (var _ = start(this::connect)) {
+        try (CorosyncConnection connection = start(this::connect)) {
             assertThat(nextJoins(GROUPS)).containsOnly(true);
 
+            connection.reload();
             cmapTimeouts.release(2);
             quorumListeners.take().accept(new Quorum(true, new RingId(1, 4), List.of(1)));
             voteQueries.acquire();
@@ -175,6 +193,40 @@ class CorosyncConnectionTest {
             assertThat(cmapTimeouts.availablePermits()).isZero();
             assertThat(members).hasSize(GROUPS);
         }
+    }
+
+    @Test
+    void theCallTimeoutFollowsTheRunningRing() throws Exception {
+        cmap.put("runtime.config.totem.consensus", CmapValue.u32(27_000));
+        try (var _ = start(this::connect)) {
+            Consumer<Quorum> listener = quorumListeners.take();
+            assertThat(secondsUntilAWriteFails(listener)).isEqualTo(37);
+
+            String key = "runtime.config.totem.token";
+            CmapValue token = CmapValue.u32(22_500);
+            cmap.put(key, token);
+            Objects.requireNonNull(trackers.get(key)).onChange(key, Optional.of(token), Optional.empty());
+            assertThat(secondsUntilAWriteFails(listener)).isEqualTo(82);
+        }
+    }
+
+    private long secondsUntilAWriteFails(Consumer<Quorum> listener) throws InterruptedException {
+        // The query for the second verdict shows that everything before it has been passed on.
+        Quorum quorum = new Quorum(true, new RingId(1, 4), List.of(1));
+        listener.accept(quorum);
+        listener.accept(quorum);
+        voteQueries.acquire(2);
+
+        long began = seconds.get();
+        List<Result> results = new ArrayList<>();
+        runAsOwner(() -> {
+            writer.change(new Operation.Create(TreePath.of("file")), results::add);
+            while (results.isEmpty()) {
+                seconds.incrementAndGet();
+                writer.tick();
+            }
+        });
+        return seconds.get() - began;
     }
 
     @Test
@@ -215,8 +267,9 @@ class CorosyncConnectionTest {
         }
     }
 
-    private CorosyncConnection start(Supplier<Cluster> connecting) throws Exception {
-        ReplicatedTreeWriter writer = new ReplicatedTreeWriter(
+    @BeforeEach
+    void createWriter() throws Exception {
+        writer = new ReplicatedTreeWriter(
                 Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, 0, 0)),
                 null,
                 (_, _) -> "",
@@ -225,8 +278,11 @@ class CorosyncConnectionTest {
                 "a",
                 _ -> {},
                 ReplicationSettings.DEFAULT,
-                () -> new ClockReading(0, 0),
+                () -> new ClockReading(0, seconds.get()),
                 LogSink.NONE);
+    }
+
+    private CorosyncConnection start(Supplier<Cluster> connecting) {
         ClusterIdentityFile home =
                 new ClusterIdentityFile(directory.resolve("cluster"), true, () -> new byte[0], LogSink.NONE);
         return new CorosyncConnection(connecting, writer, this::runAsOwner, () -> {}, 1, false, home, LogSink.NONE)
