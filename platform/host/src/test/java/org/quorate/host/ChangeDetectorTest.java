@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -26,11 +27,28 @@ class ChangeDetectorTest {
         assertThat(duePolls(detector, "a", 5)).as("at the start").containsExactly(0, 1);
         Files.createFile(file);
         assertThat(duePolls(detector, "a", 5)).as("created").containsExactly(0, 1);
-        Files.setLastModifiedTime(file, FileTime.fromMillis(1000));
-        assertThat(duePolls(detector, "a", 5)).as("replaced by an older file").containsExactly(0, 1);
+        Files.move(Files.createFile(directory.resolve("new")), file, StandardCopyOption.ATOMIC_MOVE);
+        assertThat(duePolls(detector, "a", 5)).as("replaced").containsExactly(0, 1);
         Files.delete(file);
         assertThat(duePolls(detector, "a", 5)).as("deleted").containsExactly(0, 1);
         assertThat(duePolls(detector, "b", 5)).as("another value").containsExactly(0, 1);
+    }
+
+    @Test
+    void aChangeThatKeepsTheSizeAndTheModificationTimeIsNoticedAtOnce(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("file"), "old");
+        FileTime modified = Files.getLastModifiedTime(file);
+        Object ctime = Files.getAttribute(file, "unix:ctime");
+        ChangeDetector detector = new ChangeDetector(file);
+        assertThat(duePolls(detector, "a", 5)).containsExactly(0, 1);
+
+        Files.writeString(file, "new");
+        // Unlike real polls, those above may fall into one tick of the kernel's clock.
+        do {
+            Files.setLastModifiedTime(file, modified);
+        } while (Files.getAttribute(file, "unix:ctime").equals(ctime));
+
+        assertThat(duePolls(detector, "a", 5)).containsExactly(0, 1);
     }
 
     @Test
