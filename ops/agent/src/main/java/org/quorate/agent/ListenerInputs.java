@@ -8,7 +8,6 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,7 +23,6 @@ final class ListenerInputs {
     static final Path HOSTS = Path.of("/etc/hosts");
 
     private static final Path MEMBERS = StandardPaths.ETC_PVE.resolve(".members");
-    private static final Duration GLANCE = Duration.ofMillis(400);
 
     private final ChangeDetector machine = new ChangeDetector(
             ApiSettings.FILE,
@@ -48,7 +46,7 @@ final class ListenerInputs {
                         ClusterCertificates.customCertificate(node), ClusterCertificates.nodeCertificate(node));
             }
             boolean hasMachineChanged = machine.isDue(List.of(name, ownAddresses()));
-            boolean _ = reading.await(GLANCE);
+            boolean _ = reading.await(TimeLimitedPveRead.USUAL_TIMEOUT);
             return hasTreeChanged.getAndSet(false) || hasMachineChanged;
         } catch (IOException reportedByTheUpdate) {
             return true;

@@ -32,8 +32,6 @@ final class NodeAddresses {
     private static final Pattern ADDRESS = Pattern.compile("(?m)^\\s*ring[0-7]_addr\\s*:\\s*(\\S+)");
     private static final Duration RESOLVE_EVERY = Duration.ofMinutes(1);
 
-    private static final Duration GLANCE = Duration.ofMillis(400);
-
     private final Path file;
     private final TimeLimitedPveRead reading = new TimeLimitedPveRead(this::readMembers);
     private volatile Set<IpAddress> ofNames = Set.of();
@@ -58,7 +56,7 @@ final class NodeAddresses {
 
     /** Reads the addresses of the nodes' names, from which they ask on Proxmox VE. They are kept while /etc/pve is not mounted. */
     void updateNames() {
-        boolean _ = reading.await(GLANCE);
+        boolean _ = reading.await(TimeLimitedPveRead.USUAL_TIMEOUT);
     }
 
     private void readMembers() {

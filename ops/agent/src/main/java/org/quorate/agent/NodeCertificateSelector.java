@@ -31,8 +31,6 @@ import org.quorate.management.x509.PrivateKeys;
  * hangs, the last certificate stays in use. Until there has been one, the node presents a self-signed certificate.
  */
 final class NodeCertificateSelector extends X509ExtendedKeyManager {
-    /** The timeout for reading /etc/pve. It is short, because nodes that query facts have little time. */
-    private static final Duration GLANCE = Duration.ofMillis(400);
     /** The timeout for loading the key of a new certificate, after /etc/pve has just responded. */
     private static final Duration LOADING = Duration.ofSeconds(8);
 
@@ -82,7 +80,7 @@ final class NodeCertificateSelector extends X509ExtendedKeyManager {
     }
 
     private void refresh() {
-        if (!reading.await(GLANCE) && isLoading) {
+        if (!reading.await(TimeLimitedPveRead.USUAL_TIMEOUT) && isLoading) {
             boolean _ = reading.await(LOADING);
         }
     }

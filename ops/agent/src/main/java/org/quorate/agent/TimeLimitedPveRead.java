@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 final class TimeLimitedPveRead {
     private record Attempt(long startNanos, CountDownLatch done) {}
 
+    /** This is short, because nodes that query facts have little time. */
+    static final Duration USUAL_TIMEOUT = Duration.ofMillis(400);
+
     /** Starting a thread costs more than most reads. */
     private static final Executor THREADS = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("tree-reading").factory());
