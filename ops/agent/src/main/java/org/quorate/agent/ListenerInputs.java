@@ -8,10 +8,13 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.quorate.host.ApiSettings;
 import org.quorate.host.ChangeDetector;
 import org.quorate.host.HostName;
@@ -22,31 +25,52 @@ import org.quorate.management.keys.ClusterCertificates;
 final class ListenerInputs {
     static final Path HOSTS = Path.of("/etc/hosts");
 
-    private static final Path MEMBERS = StandardPaths.ETC_PVE.resolve(".members");
-
-    private final ChangeDetector machine = new ChangeDetector(
-            ApiSettings.FILE,
-            ApiSettings.PVEPROXY_DEFAULTS,
-            StandardPaths.PVEPROXY,
-            StandardPaths.COROSYNC_CONF,
-            HOSTS);
+    private final UnaryOperator<Path> locate;
+    private final Duration timeout;
+    private final Path hostNameFile;
+    private final Path membersFile;
+    private final ChangeDetector machine;
     private final TimeLimitedPveRead reading = new TimeLimitedPveRead(this::pollTree);
     private final AtomicBoolean hasTreeChanged = new AtomicBoolean();
     private volatile ChangeDetector tree = new ChangeDetector();
     private String hostName = "";
 
+    ListenerInputs() {
+        this(UnaryOperator.identity(), TimeLimitedPveRead.USUAL_TIMEOUT);
+    }
+
+    /**
+     * @param locate returns where the file with a standard path is
+     * @param timeout how long to wait for /etc/pve
+     */
+    ListenerInputs(UnaryOperator<Path> locate, Duration timeout) {
+        this.locate = locate;
+        this.timeout = timeout;
+        hostNameFile = locate.apply(HostName.FILE);
+        membersFile = locate.apply(StandardPaths.ETC_PVE.resolve(".members"));
+        machine = watch(
+                ApiSettings.FILE,
+                ApiSettings.PVEPROXY_DEFAULTS,
+                StandardPaths.PVEPROXY,
+                StandardPaths.COROSYNC_CONF,
+                HOSTS);
+    }
+
+    private ChangeDetector watch(Path... files) {
+        return new ChangeDetector(Stream.of(files).map(locate).toArray(Path[]::new));
+    }
+
     /** Returns whether anything may have changed since the last call. It never waits long for /etc/pve. */
     boolean mayHaveChanged() {
         try {
-            String name = read(HostName.FILE);
+            String name = read(hostNameFile);
             if (!name.equals(hostName)) {
                 hostName = name;
                 String node = HostName.withoutDomain(name.strip());
-                tree = new ChangeDetector(
-                        ClusterCertificates.customCertificate(node), ClusterCertificates.nodeCertificate(node));
+                tree = watch(ClusterCertificates.customCertificate(node), ClusterCertificates.nodeCertificate(node));
             }
             boolean hasMachineChanged = machine.isDue(List.of(name, ownAddresses()));
-            boolean _ = reading.await(TimeLimitedPveRead.USUAL_TIMEOUT);
+            boolean _ = reading.await(timeout);
             return hasTreeChanged.getAndSet(false) || hasMachineChanged;
         } catch (IOException reportedByTheUpdate) {
             return true;
@@ -59,9 +83,9 @@ final class ListenerInputs {
         }
     }
 
-    private static String members() {
+    private String members() {
         try {
-            return read(MEMBERS);
+            return read(membersFile);
         } catch (IOException notMounted) {
             return "";
         }
