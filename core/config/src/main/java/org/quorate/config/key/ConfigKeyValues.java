@@ -1,6 +1,7 @@
 package org.quorate.config.key;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.cmap.Cmap;
@@ -34,6 +35,32 @@ public final class ConfigKeyValues {
     /** Creates a view for keys that do not depend on the number of nodes. */
     public static ConfigKeyValues of(Cmap map) {
         return of(map, 0);
+    }
+
+    /**
+     * Creates a view of a few unsigned keys, for a caller that does not depend on the rest of the file being valid.
+     *
+     * @param texts returns a key's value as the file has it, or {@code null} if it is not set
+     * @throws IllegalArgumentException if a value is not a number; the message names the key
+     */
+    public static ConfigKeyValues ofNumbers(
+            List<ConfigKey> keys, Function<ConfigKey, @Nullable String> texts, int nodes) {
+        Cmap map = new Cmap();
+        for (ConfigKey key : keys) {
+            String text = texts.apply(key);
+            if (text != null) {
+                map.set(key.path(), CmapValue.ofInteger(key.type(), unsigned(key, text)));
+            }
+        }
+        return of(map, nodes);
+    }
+
+    private static long unsigned(ConfigKey key, String text) {
+        try {
+            return Integer.toUnsignedLong(Integer.parseUnsignedInt(text));
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException(key.path() + " is '" + text + "', which is not a number", e);
+        }
     }
 
     /** Returns the values of an empty file. */

@@ -2,11 +2,11 @@ package org.quorate.management.ha;
 
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
-import org.quorate.config.cmap.Cmap;
-import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.key.ConfigKey;
 import org.quorate.config.key.ConfigKeyValues;
+import org.quorate.config.key.QuorumConfigKeys;
 import org.quorate.config.key.TotemKeys;
 import org.quorate.ha.config.ClusterOptions;
 import org.quorate.ha.lease.FailoverTime;
@@ -17,6 +17,12 @@ import org.quorate.management.conf.EditableCorosyncConf;
 /** Compares the failover time with the timeouts in /etc/pve/corosync.conf. */
 final class FailoverAdvice {
     private static final String FILE = "corosync.conf";
+    private static final List<ConfigKey> TIMEOUTS = List.of(
+            TotemKeys.TOKEN_MS,
+            TotemKeys.TOKEN_COEFFICIENT_MS,
+            TotemKeys.CONSENSUS_MS,
+            TotemKeys.SILENCE_TIMEOUT_MS,
+            QuorumConfigKeys.DEVICE_TIMEOUT_MS);
 
     private FailoverAdvice() {}
 
@@ -35,36 +41,28 @@ final class FailoverAdvice {
     }
 
     private static FailoverTime timeOf(EditableCorosyncConf conf, ClusterOptions options) throws OperationException {
-        Cmap map = new Cmap();
-        for (ConfigKey key : List.of(
-                TotemKeys.TOKEN_MS,
-                TotemKeys.TOKEN_COEFFICIENT_MS,
-                TotemKeys.CONSENSUS_MS,
-                TotemKeys.SILENCE_TIMEOUT_MS)) {
-            String value = conf.totem(key.path().substring("totem.".length()), "");
-            if (!value.isEmpty()) {
-                map.set(key.path(), CmapValue.ofInteger(key.type(), number(key.path(), value)));
-            }
-        }
         int nodes = conf.nodes().size();
-        ConfigKeyValues totem = ConfigKeyValues.of(map, nodes);
+        ConfigKeyValues timeouts;
+        try {
+            timeouts = ConfigKeyValues.ofNumbers(TIMEOUTS, key -> textOf(key, conf), nodes);
+        } catch (IllegalArgumentException e) {
+            throw new OperationException(FILE + ": " + e.getMessage());
+        }
         return new FailoverTime(
                 options.failoverSeconds(),
                 nodes,
-                totem.number(TotemKeys.TOKEN_MS),
-                totem.number(TotemKeys.CONSENSUS_MS),
-                totem.number(TotemKeys.SILENCE_TIMEOUT_MS),
+                timeouts.number(TotemKeys.TOKEN_MS),
+                timeouts.number(TotemKeys.CONSENSUS_MS),
+                timeouts.number(TotemKeys.SILENCE_TIMEOUT_MS),
                 conf.hasQuorumDevice()
-                        ? FailoverTime.deviceMillisOf(
-                                number("quorum.device.timeout", conf.quorumDevice("timeout", "0")))
+                        ? FailoverTime.deviceMillisOf(timeouts.number(QuorumConfigKeys.DEVICE_TIMEOUT_MS))
                         : 0);
     }
 
-    private static long number(String key, String value) throws OperationException {
-        if (!value.matches("[0-9]{1,9}")) {
-            throw new OperationException(
-                    FILE + ": " + key + " is '" + value + "', which is not a number of up to nine digits");
-        }
-        return Long.parseLong(value);
+    private static @Nullable String textOf(ConfigKey key, EditableCorosyncConf conf) {
+        String text = key.equals(QuorumConfigKeys.DEVICE_TIMEOUT_MS)
+                ? conf.quorumDevice(key.name(), "")
+                : conf.totem(key.name(), "");
+        return text.isEmpty() ? null : text;
     }
 }
