@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
+import org.quorate.ha.HaTimes;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.ClusterOptions;
@@ -66,6 +67,7 @@ final class LeaseHold {
     private long mixedSince = Long.MAX_VALUE;
     private boolean hasTestedDevice;
     private boolean keepsLease;
+    private long progressReportedAt = Long.MIN_VALUE;
 
     /** The end of an extension that the guard has not confirmed, but may yet get. */
     private long pendingExtension;
@@ -435,12 +437,21 @@ final class LeaseHold {
                 .toList();
         // To give services up helps only if another node can take them over.
         boolean maySurrender = !isDetached && (promise() == GuardState.LEASED || hasFenceDevice);
-        boolean _ = isAccepted(new GuardRequest.Progress(
+        long now = env.clock().monotonicMillis();
+        boolean isReported = isAccepted(new GuardRequest.Progress(
                 maySurrender,
                 expected,
                 awaited.stream()
                         .flatMap(node -> leases.idOf(node).stream().boxed())
                         .toList()));
+        if (isReported) {
+            progressReportedAt = now;
+        }
+    }
+
+    /** Without a recent report, the guard may surrender the services in the middle of this round, unless {@link #run} is called. */
+    boolean hasReportedProgress() {
+        return progressReportedAt >= env.clock().monotonicMillis() - 2 * HaTimes.ROUND;
     }
 
     /** Returns what the node knows apart from the files. */

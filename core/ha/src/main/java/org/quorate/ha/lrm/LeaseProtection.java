@@ -81,7 +81,9 @@ final class LeaseProtection {
      * Another barrier would prove nothing more.
      */
     private boolean continuesUnchanged() {
-        if (lease.promise() != GuardState.LEASED || !publisher.hasLastWritten(GuardState.LEASED)) {
+        if (lease.promise() != GuardState.LEASED
+                || !publisher.hasLastWritten(GuardState.LEASED)
+                || !lease.hasReportedProgress()) {
             return false;
         }
         StatusReader.Reading reading = publisher.requireNoFenceRequest();

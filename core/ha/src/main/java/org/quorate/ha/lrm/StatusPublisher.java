@@ -37,9 +37,7 @@ final class StatusPublisher {
 
     private boolean promisedReset;
     private boolean hasWritten;
-
-    /** When the last write ended, or {@code Long.MIN_VALUE} if it failed. */
-    private long lastWrittenAtMillis = Long.MIN_VALUE;
+    private boolean hasLastWriteSucceeded;
 
     StatusPublisher(
             HaEnvironment env,
@@ -73,14 +71,9 @@ final class StatusPublisher {
         return hasWritten;
     }
 
-    /**
-     * Returns whether the last write has published this promise, which the next one would repeat. It must be recent: after a stall, only a
-     * full renewal tells the guard at once that the manager makes progress again.
-     */
+    /** Returns whether the last write has published this promise, which the next one would repeat. */
     boolean hasLastWritten(GuardState state) {
-        return lastWrittenAtMillis >= env.clock().monotonicMillis() - 2 * HaTimes.ROUND
-                && published == state
-                && isPublished();
+        return hasLastWriteSucceeded && published == state && isPublished();
     }
 
     /** Returns whether a master may still read {@code armed}, and take the node for reset after the bound. */
@@ -100,7 +93,7 @@ final class StatusPublisher {
     }
 
     void write() {
-        lastWrittenAtMillis = Long.MIN_VALUE;
+        hasLastWriteSucceeded = false;
         if (!hasWritten && lease.protectsServices()) {
             // The guard has kept the promise of the previous LRM.
             intended = lease.promise();
@@ -126,7 +119,7 @@ final class StatusPublisher {
                 "the previous LRM died with its watchdog open, so the node is about to be reset");
         env.store().writeLrmStatus(env.node(), status.apply(report));
         hasWritten = true;
-        lastWrittenAtMillis = env.clock().monotonicMillis();
+        hasLastWriteSucceeded = true;
         // A write in a minority with lowered votes never reaches the master of the majority, so it changes no promise.
         boolean changes = state != published || (promisedReset && state != GuardState.ARMED);
         if (changes && authority.isHeld(env.view().votes())) {

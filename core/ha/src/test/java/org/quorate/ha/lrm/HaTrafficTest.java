@@ -158,4 +158,20 @@ final class HaTrafficTest {
 
         assertThat(calm.active.lrmTraffic.changes).isEqualTo(calm.active.lrmTraffic.rounds + 1);
     }
+
+    /** Such an LRM goes on writing, but reports no progress, so its guard may be about to surrender the services. */
+    @Test
+    void theFirstRoundAfterAWithdrawnFenceRequestRenewsTheLeaseInFull() {
+        Calm calm = new Calm(3);
+        List.of(calm.master, calm.active, calm.idle).forEach(FakeNode::dropCrm);
+        ManagerStatus status = calm.cluster.status();
+        status.nodes.put("n2", NodeState.FENCE);
+        calm.cluster.store().writeManagerStatus(status);
+        calm.cluster.run(40);
+        status.nodes.put("n2", NodeState.ONLINE);
+        calm.cluster.store().writeManagerStatus(status);
+        calm.count(10);
+
+        assertThat(calm.active.lrmTraffic.changes).isEqualTo(calm.active.lrmTraffic.rounds + 1);
+    }
 }
