@@ -83,7 +83,7 @@ final class MasterSuccession {
                 .filter(env.view()::isPresent)
                 .toList();
         if (!before.stream().allMatch(env.view()::isPresent)
-                || present.stream().anyMatch(node -> !node.equals(env.node()) && !leases.isHeard(node))) {
+                || !leases.unheardPeers().isEmpty()) {
             stallSuspectedAt = env.clock().monotonicMillis();
         }
         return lock;

@@ -2,6 +2,7 @@ package org.quorate.ha.fencing;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -9,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
@@ -329,8 +331,17 @@ public final class LeaseMode {
 
     /** Returns whether that holds for all other nodes in the ring. */
     public boolean areAllPresentInforming() {
-        return env.view().members().entrySet().stream()
-                .allMatch(node -> !node.getValue() || node.getKey().equals(env.node()) || isInforming(node.getKey()));
+        return presentPeers().allMatch(this::isInforming);
+    }
+
+    /** Returns the other nodes in the ring whose guards do not answer this node's. */
+    public List<String> unheardPeers() {
+        return presentPeers().filter(node -> !isHeard(node)).toList();
+    }
+
+    private Stream<String> presentPeers() {
+        return env.view().members().keySet().stream()
+                .filter(node -> !node.equals(env.node()) && env.view().isPresent(node));
     }
 
     /** Returns whether {@link #newest} includes what a member of every earlier majority has seen. */

@@ -141,10 +141,7 @@ public final class RoundScheduler {
 
     /** Returns whether no guard answers, or that of a node in the ring does not. */
     private boolean dependsOnFiles() {
-        return heard.isEmpty()
-                || env.view().members().keySet().stream()
-                        .anyMatch(node ->
-                                !node.equals(env.node()) && env.view().isPresent(node) && !leases.isHeard(node));
+        return heard.isEmpty() || !leases.unheardPeers().isEmpty();
     }
 
     private long lossMillis(GuardStatus guard) {

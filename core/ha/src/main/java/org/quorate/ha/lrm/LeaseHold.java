@@ -473,12 +473,7 @@ final class LeaseHold {
         if (known == null || env.machine().isLeavingLeases()) {
             return null;
         }
-        SortedSet<String> unreachable = new TreeSet<>();
-        env.view().members().forEach((node, present) -> {
-            if (present && leases.isOn() && !node.equals(env.node()) && !leases.isHeard(node)) {
-                unreachable.add(node);
-            }
-        });
+        SortedSet<String> unreachable = new TreeSet<>(leases.isOn() ? leases.unheardPeers() : List.of());
         boolean lacksPeers = obstacle == LeaseObstacle.NONE && isUnreachable && !unreachable.isEmpty();
         long extensionMillis = Math.max(0, Math.max(pendingExtension, known.extendedUntil()) - known.now());
         return new LeaseReport(
