@@ -1,7 +1,6 @@
 package org.quorate.ha.lease;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -87,9 +86,11 @@ final class LeaseGrantor {
     SortedMap<Integer, Long> expired(Roster roster, int self, long now) {
         SortedMap<Integer, Long> expired = new TreeMap<>();
         for (Roster.Member member : roster.members()) {
-            int node = member.id();
-            if (node != self && now > endOf(node)) {
-                expired.put(node, now - endOf(node));
+            if (member.id() != self) {
+                long end = endOf(of(member.id()));
+                if (now > end) {
+                    expired.put(member.id(), now - end);
+                }
             }
         }
         return expired;
@@ -98,17 +99,17 @@ final class LeaseGrantor {
     /** Returns from when on each of the other nodes, also a former member, counts as being without a lease from this guard. */
     SortedMap<Integer, Long> ends(Roster roster, int self) {
         SortedMap<Integer, Long> ends = new TreeMap<>();
-        List.copyOf(grants.keySet()).forEach(node -> ends.put(node, endOf(node)));
+        grants.forEach((node, grant) -> ends.put(node, endOf(grant)));
         for (Roster.Member member : roster.members()) {
             if (member.id() != self) {
-                ends.computeIfAbsent(member.id(), this::endOf);
+                ends.computeIfAbsent(member.id(), node -> endOf(of(node)));
             }
         }
         return ends;
     }
 
-    private long endOf(int node) {
-        return Math.max(quietUntil, of(node).until);
+    private long endOf(Grant grant) {
+        return Math.max(quietUntil, grant.until);
     }
 
     /** Returns the nodes that have asked this process for a lease that still lasts. */
