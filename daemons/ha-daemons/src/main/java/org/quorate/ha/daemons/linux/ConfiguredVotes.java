@@ -14,14 +14,12 @@ import java.util.stream.Stream;
 import org.quorate.base.VoteTenure;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.client.VoteInfo;
-import org.quorate.config.cmap.Cmap;
-import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.file.ConfDocument;
 import org.quorate.config.file.ConfSyntaxException;
-import org.quorate.config.key.ConfigKey;
 import org.quorate.config.key.ConfigKeyValues;
 import org.quorate.config.key.TotemKeys;
 import org.quorate.ha.HaException;
+import org.quorate.ha.lease.FailoverTime;
 import org.quorate.ha.lease.Roster;
 import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.QuorumRelaxation;
@@ -145,16 +143,17 @@ final class ConfiguredVotes {
 
     /** Returns how long /etc/pve stalls after a failure: until both the ring and qnetd have evicted the unresponsive node. */
     private long stallMillis(int nodes, boolean hasDevice) {
-        Cmap map = new Cmap();
-        for (ConfigKey key : List.of(TotemKeys.TOKEN_MS, TotemKeys.TOKEN_COEFFICIENT_MS, TotemKeys.CONSENSUS_MS)) {
-            if (keys.containsKey(key.path())) {
-                map.set(key.path(), CmapValue.ofInteger(key.type(), number(key.path(), 0)));
-            }
+        ConfigKeyValues totem;
+        try {
+            totem = ConfigKeyValues.ofNumbers(
+                    List.of(TotemKeys.TOKEN_MS, TotemKeys.TOKEN_COEFFICIENT_MS, TotemKeys.CONSENSUS_MS),
+                    key -> keys.get(key.path()),
+                    nodes);
+        } catch (IllegalArgumentException e) {
+            throw new HaException("corosync.conf: " + e.getMessage(), e);
         }
-        ConfigKeyValues totem = ConfigKeyValues.of(map, nodes);
-        // qnetd waits for 1.2 times the device's timeout.
         return Math.max(
-                hasDevice ? number("quorum.device.timeout", 10_000) * 6 / 5 : 0,
+                hasDevice ? FailoverTime.deviceMillisOf(number("quorum.device.timeout", 0)) : 0,
                 totem.number(TotemKeys.TOKEN_MS) + totem.number(TotemKeys.CONSENSUS_MS));
     }
 
