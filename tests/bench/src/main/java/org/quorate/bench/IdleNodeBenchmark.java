@@ -18,9 +18,10 @@ final class IdleNodeBenchmark {
     private static final List<String> UNITS = List.of("corosync", "pve-cluster", "quorate-api");
     private static final List<String> HA_UNITS = List.of("quorate-ha", "watchdog-mux");
 
-    /** The time that each cluster adds for the warm-up of quorate-api, and for the heaps to shrink after it. */
+    /** The time for the compilers to finish and the heaps to shrink after the warm-up of quorate-api. */
     private static final Duration SETTLING = Duration.ofSeconds(30);
 
+    private static final Duration WARM_UP_LIMIT = Duration.ofMinutes(5);
     private static final double TICKS_A_SECOND = 100;
     private static final int STATUS_RUNS = 5;
 
@@ -66,7 +67,8 @@ final class IdleNodeBenchmark {
         BenchOptions options = all.getFirst().rounds.getFirst().options();
         Duration window = Duration.ofMillis(options.floodMillis());
         all.forEach(IdleNodeBenchmark::restart);
-        Deadline.in(SETTLING.multipliedBy(all.size())).elapse();
+        all.forEach(IdleNodeBenchmark::awaitWarmUp);
+        Deadline.in(SETTLING).elapse();
         all.forEach(IdleNodeBenchmark::readUsages);
         IntStream.range(0, options.rounds()).forEach(index -> {
             Deadline.in(window).elapse();
@@ -83,6 +85,18 @@ final class IdleNodeBenchmark {
     private void restart() {
         cluster.onAll("systemctl restart " + String.join(" ", UNITS));
         cluster.awaitOnAll("touch /etc/pve/probe");
+    }
+
+    /** The thread that warms up quorate-api has the lowest priority, so no fixed time is long enough for it. */
+    private void awaitWarmUp() {
+        String script =
+                "cd /proc/$(systemctl show --value -p MainPID quorate-api)/task && if grep -shx rehearsal */comm; then sleep 2; fi";
+        Deadline deadline = Deadline.in(WARM_UP_LIMIT);
+        IntStream.rangeClosed(1, InstalledCluster.NODES)
+                .forEach(number -> deadline.await(
+                        "the end of the warm-up of quorate-api",
+                        () -> cluster.output(number, script).isBlank(),
+                        () -> "machine " + number + " is too busy"));
     }
 
     private void readUsages() {
