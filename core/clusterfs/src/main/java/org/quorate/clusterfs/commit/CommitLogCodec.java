@@ -4,12 +4,12 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.quorate.base.wire.ByteWriter;
 import org.quorate.base.wire.Endian;
 import org.quorate.clusterfs.journal.TreeVersion;
 import org.quorate.clusterfs.message.CpgProcessId;
@@ -27,21 +27,10 @@ final class CommitLogCodec {
 
     /** Collects the bytes of one message or record. */
     static final class Writer {
-        private byte[] bytes = new byte[64];
-        private int length;
-
-        /** Makes room for this many more bytes, and returns their offset. */
-        private int extend(int count) {
-            if (count > bytes.length - length) {
-                bytes = Arrays.copyOf(bytes, Math.max(2 * length, length + count));
-            }
-            length += count;
-            return length - count;
-        }
+        private final ByteWriter out = new ByteWriter(Endian.LITTLE);
 
         Writer u8(int value) {
-            int at = extend(1);
-            bytes[at] = (byte) value;
+            out.u8(value);
             return this;
         }
 
@@ -51,14 +40,12 @@ final class CommitLogCodec {
         }
 
         Writer u32(int value) {
-            int at = extend(Integer.BYTES);
-            Endian.LITTLE.putInt(bytes, at, value);
+            out.u32(value);
             return this;
         }
 
         Writer u64(long value) {
-            int at = extend(Long.BYTES);
-            Endian.LITTLE.putLong(bytes, at, value);
+            out.u64(value);
             return this;
         }
 
@@ -67,12 +54,8 @@ final class CommitLogCodec {
         }
 
         Writer proposal(ProposedChange proposedChange) {
-            byte[] message = proposedChange.message().encode();
-            u32(proposedChange.sender().nodeId())
-                    .u32(proposedChange.sender().pid())
-                    .u32(message.length);
-            int at = extend(message.length);
-            System.arraycopy(message, 0, bytes, at, message.length);
+            u32(proposedChange.sender().nodeId()).u32(proposedChange.sender().pid());
+            out.sized(proposedChange.message().encode());
             return this;
         }
 
@@ -128,7 +111,7 @@ final class CommitLogCodec {
         }
 
         byte[] toBytes() {
-            return Arrays.copyOf(bytes, length);
+            return out.toBytes();
         }
     }
 

@@ -4,9 +4,9 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.wire.ByteWriter;
 import org.quorate.base.wire.Endian;
 import org.quorate.clusterfs.message.Decoded;
 import org.quorate.clusterfs.tree.ContentChange;
@@ -57,96 +57,56 @@ final class WalRecordCodec {
     }
 
     static byte[] encode(ChangeRecord change) {
-        Output out = new Output();
-        out.writeLong(change.tree().version());
-        out.writeInt(change.tree().writer());
-        out.writeInt(change.tree().mtime());
-        out.writeByte(change.rootType().number());
-        out.writeByte(flag(change.kind()));
-        out.writeInt(change.images().size());
+        ByteWriter out = new ByteWriter(Endian.BIG);
+        out.u64(change.tree().version());
+        out.u32(change.tree().writer());
+        out.u32(change.tree().mtime());
+        out.u8(change.rootType().number());
+        out.u8(flag(change.kind()));
+        out.u32(change.images().size());
         for (ChangeRecord.Image image : change.images()) {
-            out.writeLong(image.inode());
-            out.writeSized(image.path().bytes());
-            out.writeLong(image.version());
-            out.writeInt(image.writer());
-            out.writeInt(image.mtime());
-            out.writeSized(image.content());
+            out.u64(image.inode());
+            out.sized(image.path().bytes());
+            out.u64(image.version());
+            out.u32(image.writer());
+            out.u32(image.mtime());
+            out.sized(image.content());
         }
-        out.writeInt(change.removed().size());
+        out.u32(change.removed().size());
         for (ChangeRecord.Removed removed : change.removed()) {
-            out.writeLong(removed.inode());
-            out.writeSized(removed.path().bytes());
-            out.writeByte(removed.type().number());
-            out.writeInt(removed.size());
+            out.u64(removed.inode());
+            out.sized(removed.path().bytes());
+            out.u8(removed.type().number());
+            out.u32(removed.size());
         }
-        out.writeInt(change.written().size());
+        out.u32(change.written().size());
         for (ChangeRecord.Written written : change.written()) {
             write(out, written);
         }
-        return out.toByteArray();
+        return out.toBytes();
     }
 
-    private static void write(Output out, ChangeRecord.Written written) {
-        out.writeLong(written.inode());
-        out.writeLong(written.parent());
-        out.writeLong(written.version());
-        out.writeInt(written.writer());
-        out.writeInt(written.mtime());
-        out.writeByte(written.type().number());
-        out.writeLong(written.before());
-        out.writeSized(written.directory().bytes());
-        out.writeSized(written.name().bytes());
-        out.writeInt(written.size());
+    private static void write(ByteWriter out, ChangeRecord.Written written) {
+        out.u64(written.inode());
+        out.u64(written.parent());
+        out.u64(written.version());
+        out.u32(written.writer());
+        out.u32(written.mtime());
+        out.u8(written.type().number());
+        out.u64(written.before());
+        out.sized(written.directory().bytes());
+        out.sized(written.name().bytes());
+        out.u32(written.size());
         TreePath from = written.from();
         ContentChange content = written.content();
-        out.writeByte((from == null ? 0 : MOVED) | (content == null ? 0 : CONTENT));
+        out.u8((from == null ? 0 : MOVED) | (content == null ? 0 : CONTENT));
         if (from != null) {
-            out.writeSized(from.bytes());
+            out.sized(from.bytes());
         }
         if (content != null) {
-            out.writeInt(content.prefix());
-            out.writeInt(content.suffix());
-            out.writeSized(content.middle());
-        }
-    }
-
-    /** Writes what a {@link DataInputStream} reads, without the lock that the JDK's streams take for each field. */
-    private static final class Output {
-        private byte[] bytes = new byte[256];
-        private int length;
-
-        private void reserve(int count) {
-            if (count > bytes.length - length) {
-                bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, Math.addExact(length, count)));
-            }
-        }
-
-        void writeByte(int value) {
-            reserve(1);
-            bytes[length++] = (byte) value;
-        }
-
-        void writeInt(int value) {
-            reserve(Integer.BYTES);
-            Endian.BIG.putInt(bytes, length, value);
-            length += Integer.BYTES;
-        }
-
-        void writeLong(long value) {
-            reserve(Long.BYTES);
-            Endian.BIG.putLong(bytes, length, value);
-            length += Long.BYTES;
-        }
-
-        void writeSized(byte[] value) {
-            writeInt(value.length);
-            reserve(value.length);
-            System.arraycopy(value, 0, bytes, length, value.length);
-            length += value.length;
-        }
-
-        byte[] toByteArray() {
-            return Arrays.copyOf(bytes, length);
+            out.u32(content.prefix());
+            out.u32(content.suffix());
+            out.sized(content.middle());
         }
     }
 

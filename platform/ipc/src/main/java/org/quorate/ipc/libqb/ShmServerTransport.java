@@ -16,7 +16,6 @@ import org.quorate.posix.memory.SharedMemory;
  * byte for each request and each event (spec 40 §3).
  */
 final class ShmServerTransport implements IpcServerTransport {
-
     private final UnixSocket setup;
     private final String service;
     private final String directory;
