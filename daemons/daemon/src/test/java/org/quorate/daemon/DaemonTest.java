@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -200,5 +203,19 @@ final class DaemonTest {
                 .start();
         assertThat(process.waitFor()).isZero();
         assertThat(output).hasContent(DaemonVersion.TEXT);
+    }
+
+    /** The JVM ignores an unknown name, so a JDK that renames one of these would silently encrypt without the CPU's instructions. */
+    @Test
+    void theMethodsThatAreOptimizedEarlyExistInThisJdk() throws Exception {
+        List<MatchResult> methods = Pattern.compile("CompileThresholdScaling,(.+)::(\\w+),")
+                .matcher(Files.readString(Path.of("../../packaging/jvm/daemon.args")))
+                .results()
+                .toList();
+
+        assertThat(methods).isNotEmpty();
+        for (MatchResult method : methods) {
+            assertThat(Class.forName(method.group(1).replace("*", "SHA2"))).hasDeclaredMethods(method.group(2));
+        }
     }
 }
