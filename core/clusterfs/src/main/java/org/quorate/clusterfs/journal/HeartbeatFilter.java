@@ -26,7 +26,10 @@ public final class HeartbeatFilter {
     private long lastOther;
 
     private static boolean matches(Pattern pattern, TreePath path) {
-        return pattern.matcher(path.toString()).matches();
+        // Each change passes through here, and few come near the patterns, which are costly.
+        String text = path.toString();
+        return (text.startsWith("ha/") || text.startsWith("priv/lock/") || text.contains("/lrm_status"))
+                && pattern.matcher(text).matches();
     }
 
     /**

@@ -179,7 +179,7 @@ final class AppendCoordinator {
             turnDelivered(write.path(), write.offset() & ~NUMBERS, new Turn(sender, write.offset() & NUMBERS));
             return;
         }
-        before = tree.find(operation.path());
+        before = own.isEmpty() ? null : tree.find(operation.path());
         for (Append append : own.values()) {
             if (append.intended != null) {
                 append.intended.delivering(operation, isOwn(append, sender, operation), tree);

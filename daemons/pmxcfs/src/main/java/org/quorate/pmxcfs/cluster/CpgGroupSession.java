@@ -67,7 +67,7 @@ final class CpgGroupSession implements EvictableGroupListener {
     private final BlockingQueue<Supplier<byte[]>> outgoing = new LinkedBlockingQueue<>();
     private final Thread sender;
     private volatile org.quorate.client.@Nullable Group joined;
-    private volatile @Nullable Member self;
+    private volatile @Nullable CpgProcessId self;
     private volatile @Nullable Runnable leaveRequest;
     private volatile boolean isEvictable;
     private volatile boolean isAdmitted;
@@ -109,7 +109,7 @@ final class CpgGroupSession implements EvictableGroupListener {
      * @throws ClusterException if the daemon does not accept the join
      */
     void join(Cluster cluster, int pid) {
-        self = new Member(cluster.localNode(), pid);
+        self = new CpgProcessId(cluster.localNode(), pid);
         joined = cluster.join(new String(group.cpgName(), StandardCharsets.US_ASCII), this);
         sender.start();
     }
@@ -266,10 +266,11 @@ final class CpgGroupSession implements EvictableGroupListener {
             return;
         }
         byte[] content = message.content();
-        if (message.sender().equals(self) && DcdbExtensionMessage.isDeliveredAsSent(content)) {
+        CpgProcessId sender = process(message.sender());
+        if (sender.equals(self) && DcdbExtensionMessage.isDeliveredAsSent(content)) {
             underWay.decrementAndGet();
         }
-        batch.add(new DeliveredMessage(process(message.sender()), content));
+        batch.add(new DeliveredMessage(sender, content));
         batchBytes += content.length;
         if (batch.size() >= MOST_IN_BATCH || batchBytes >= MOST_BYTES_IN_BATCH) {
             wasBehind.set(true);
@@ -296,7 +297,7 @@ final class CpgGroupSession implements EvictableGroupListener {
         if (isLeaveDelivered) {
             return;
         }
-        if (change.members().stream().anyMatch(member -> member.equals(self))) {
+        if (change.members().stream().anyMatch(member -> process(member).equals(self))) {
             isAdmitted = true;
         } else if (isAdmitted) {
             isLeaveDelivered = true;
