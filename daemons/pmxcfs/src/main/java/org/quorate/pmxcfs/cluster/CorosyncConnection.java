@@ -35,6 +35,7 @@ import org.quorate.clusterfs.replication.DeliveredMessage;
 import org.quorate.clusterfs.replication.QdeviceTimeouts;
 import org.quorate.clusterfs.replication.RingTimeouts;
 import org.quorate.clusterfs.status.ClusterInformation;
+import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.cmap.JoinCountReader;
 import org.quorate.host.ServiceProblem;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
@@ -414,7 +415,7 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
             // The loss of quorum must not wait for an answer. Without a quorum provider there are no votes.
             boolean hasVotes = quorate && !ring.equals(RingId.NONE);
             if (hasVotes && joins.equals(JoinCounts.NONE)) {
-                joins = JoinCountReader.read(present.configuration()::get, ringNodes);
+                joins = JoinCountReader.read(key -> readForVerdict(present, key), ringNodes);
             }
             VoteInfo votes = hasVotes ? present.votes().local() : null;
             WriteQuorumRule rule = votes != null
@@ -432,6 +433,19 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
                 deviceVote.end();
             }
         });
+    }
+
+    /**
+     * The group's events wait for the verdict, and so does a probe among them. A verdict takes two queries for each node, so each answer
+     * counts as progress, or a busy daemon of a large ring would evict this process for its own slowness.
+     */
+    private Optional<CmapValue> readForVerdict(Cluster present, String key) {
+        Optional<CmapValue> value = present.configuration().get(key);
+        CpgGroupSession files = current.get(PmxcfsGroup.DCDB);
+        if (files != null) {
+            files.noteBehind();
+        }
+        return value;
     }
 
     private void askForVotesNowAndThen() {

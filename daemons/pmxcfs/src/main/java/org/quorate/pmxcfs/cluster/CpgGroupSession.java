@@ -134,7 +134,12 @@ final class CpgGroupSession implements EvictableGroupListener {
         return isAdmitted && !isOut;
     }
 
-    /** Returns whether messages have arrived faster than they were read since the last call. */
+    /** Notes that this process makes progress, but has events that it cannot handle yet. */
+    void noteBehind() {
+        wasBehind.set(true);
+    }
+
+    /** Returns whether the process has been {@linkplain #noteBehind behind} since the last call. */
     boolean takeWasBehind() {
         return wasBehind.getAndSet(false);
     }
@@ -273,7 +278,7 @@ final class CpgGroupSession implements EvictableGroupListener {
         batch.add(new DeliveredMessage(sender, content));
         batchBytes += content.length;
         if (batch.size() >= MOST_IN_BATCH || batchBytes >= MOST_BYTES_IN_BATCH) {
-            wasBehind.set(true);
+            noteBehind();
             endBatch();
         }
     }

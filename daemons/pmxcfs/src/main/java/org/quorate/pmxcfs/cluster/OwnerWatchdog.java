@@ -55,7 +55,7 @@ final class OwnerWatchdog {
         if (files == null || !files.isMember()) {
             return;
         }
-        // A probe may be waiting behind a backlog even if the sample fell between two tasks.
+        // A probe may be waiting behind a backlog or for a quorum verdict, even if the sample fell between two tasks.
         boolean isCatchingUp = files.takeWasBehind() && state == State.IDLE;
         if (!files.isEvictable()) {
             if (state == State.STALLED) {

@@ -196,6 +196,21 @@ class CorosyncConnectionTest {
     }
 
     @Test
+    void theWatchdogLearnsOfProgressWhileAProbeMayWaitForAVerdict() throws Exception {
+        try (var _ = start(this::connect)) {
+            assertThat(nextJoins(GROUPS)).containsOnly(true);
+            List<CpgGroupSession> sessions =
+                    members.values().stream().map(CpgGroupSession.class::cast).toList();
+            assertThat(sessions).noneMatch(CpgGroupSession::takeWasBehind);
+
+            quorumListeners.take().accept(new Quorum(true, new RingId(1, 4), List.of(1)));
+            voteQueries.acquire();
+            assertThat(sessions.stream().filter(CpgGroupSession::takeWasBehind).map(CpgGroupSession::group))
+                    .containsExactly(PmxcfsGroup.DCDB);
+        }
+    }
+
+    @Test
     void theCallTimeoutFollowsTheRunningRing() throws Exception {
         cmap.put("runtime.config.totem.consensus", CmapValue.u32(27_000));
         try (var _ = start(this::connect)) {
