@@ -58,6 +58,13 @@ class SickFileSystemTest {
     }
 
     @Test
+    void aWriteOutlastsAnEvictionWithTheTimeoutsOf32Nodes() throws ScenarioSyntaxException {
+        FileSystemSimulation files = run("totem token: 21850\nat 15s pause 3", 75);
+
+        assertThat(files.acknowledgements()).anyMatch(write -> write.atNanos() - write.askedNanos() > 45 * SECOND);
+    }
+
+    @Test
     void aMemberWithASlowDiskStaysAndSyncs() throws ScenarioSyntaxException {
         FileSystemSimulation files = run("""
                 at 8s files 2 slow

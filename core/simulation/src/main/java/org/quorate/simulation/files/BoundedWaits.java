@@ -1,30 +1,31 @@
 package org.quorate.simulation.files;
 
 import org.jspecify.annotations.Nullable;
-import org.quorate.clusterfs.replication.ReplicationSettings;
+import org.quorate.clusterfs.replication.QdeviceTimeouts;
+import org.quorate.clusterfs.replication.RingTimeouts;
 import org.quorate.simulation.InvariantViolation;
 
 /**
- * Checks that no caller waits forever for an unresponsive cluster (docs/operating/cluster-filesystem.md, "What to
- * expect"). As long as the called process runs, a caller gets an answer within {@link ReplicationSettings#answerWithin} plus two
- * ticks.
+ * Checks that no caller waits forever for an unresponsive cluster. As long as the called process runs, a caller gets an answer within the
+ * call timeout (docs/operating/guarantees.md), plus 3 s for the ticks of the process.
  */
 final class BoundedWaits {
     private static final long SECOND = 1_000_000_000L;
     private static final long TICKS = 3 * SECOND;
 
-    private BoundedWaits() {}
+    private final long boundNanos;
 
-    /**
-     * Returns the violation, or null if there is none.
-     *
-     * @param caller the request
-     * @param waitedNanos how long the caller has waited so far
-     * @param isPaused whether the called process is paused; the caller then has to wait, as with any paused process
-     */
-    static @Nullable InvariantViolation violation(
-            FileWorkloadClient.PendingChange caller, long waitedNanos, ReplicationSettings settings, boolean isPaused) {
-        return isPaused || waitedNanos <= settings.answerWithin() * SECOND + TICKS
+    /** The documented rule is repeated here, so that the check does not rely on the code that it checks. */
+    BoundedWaits(RingTimeouts ring, QdeviceTimeouts device) {
+        long millis = Math.max(2 * ring.token() + ring.consensus(), 2 * device.timeout());
+        boundNanos = Math.max(30, Math.ceilDiv(millis, 1000) + 10) * SECOND + TICKS;
+    }
+
+    /** Returns the violation, or null if there is none. */
+    @Nullable
+    InvariantViolation violation(FileWorkloadClient.PendingChange caller, long nowNanos) {
+        long waitedNanos = nowNanos - caller.sinceNanos();
+        return caller.process().isPaused() || waitedNanos <= boundNanos
                 ? null
                 : new InvariantViolation(
                         "BoundedWaits", caller + " has waited for an answer for " + waitedNanos / SECOND + " s");

@@ -19,7 +19,6 @@ import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.log.ReplicationEvent;
 import org.quorate.clusterfs.message.CpgProcessId;
-import org.quorate.clusterfs.replication.ReplicationSettings;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.NodeEvent;
 import org.quorate.simulation.InvariantViolation;
@@ -299,9 +298,11 @@ public final class FileSystemSimulation implements SimulationObserver {
 
     void isAnswered(FileWorkloadClient.PendingChange who) {
         waiting.remove(who);
-        long waited = cluster.nowNanos() - who.sinceNanos();
-        note(BoundedWaits.violation(
-                who, waited, ReplicationSettings.DEFAULT, who.process().isPaused()));
+        checkWait(who);
+    }
+
+    private void checkWait(FileWorkloadClient.PendingChange who) {
+        note(who.process().boundedWaits().violation(who, cluster.nowNanos()));
     }
 
     /** Restarts the wait times of the callers of a resumed process, because the pause does not count. */
@@ -501,11 +502,7 @@ public final class FileSystemSimulation implements SimulationObserver {
      * @throws InvariantViolation for the first violation
      */
     public void check() {
-        waiting.forEach(each -> note(BoundedWaits.violation(
-                each,
-                cluster.nowNanos() - each.sinceNanos(),
-                ReplicationSettings.DEFAULT,
-                each.process().isPaused())));
+        waiting.forEach(this::checkWait);
         note(progress.violation());
         if (++checks % EQUAL_EVERY == 0) {
             machines.stream()

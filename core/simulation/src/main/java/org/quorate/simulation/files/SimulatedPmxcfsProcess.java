@@ -47,6 +47,8 @@ public final class SimulatedPmxcfsProcess {
     private final SimulatedQuorumConnection quorum;
     private final SimulatedGroupConnections groups;
 
+    private BoundedWaits boundedWaits;
+
     /** Whether the engine has reported a loss of quorum, or the group was left, since the last change was applied. */
     private boolean isInterrupted = true;
 
@@ -79,6 +81,7 @@ public final class SimulatedPmxcfsProcess {
                 all.logOf(node.nodeId()));
         Runnable onInterruption = () -> isInterrupted = true;
         this.quorum = new SimulatedQuorumConnection(machine, scheduler, writing, onInterruption);
+        this.boundedWaits = quorum.boundedWaits();
         this.groups = new SimulatedGroupConnections(
                 machine, id(), scheduler, quorum, writing, commitLog != null, onInterruption);
         writing.connectedBy(PmxcfsGroup.DCDB, groups.connectionTo(PmxcfsGroup.DCDB));
@@ -112,6 +115,10 @@ public final class SimulatedPmxcfsProcess {
 
     SimulatedGroupConnections groups() {
         return groups;
+    }
+
+    BoundedWaits boundedWaits() {
+        return boundedWaits;
     }
 
     /** Returns whether the process has got SIGSTOP, or is blocked by its disk. */
@@ -253,7 +260,10 @@ public final class SimulatedPmxcfsProcess {
     }
 
     private void tick() {
+        quorum.readTimeouts();
         writing.tick();
+        // A shorter timeout binds the waiting callers only now that the tick has answered them.
+        boundedWaits = quorum.boundedWaits();
         if (machine.neverWaits()) {
             machine.acceptStaleFiles();
         }

@@ -10,6 +10,8 @@ import org.quorate.base.RingId;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.node.ReplicatedTreeWriter;
 import org.quorate.clusterfs.node.WriteQuorumRule;
+import org.quorate.clusterfs.replication.QdeviceTimeouts;
+import org.quorate.clusterfs.replication.RingTimeouts;
 import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.cmap.JoinCountReader;
@@ -39,6 +41,9 @@ final class SimulatedQuorumConnection {
 
     /** The incarnation of the engine that this process is connected to, or 0 if it is not connected. */
     private int engine;
+
+    private RingTimeouts ringTimeouts = RingTimeouts.UNKNOWN;
+    private QdeviceTimeouts deviceTimeouts = QdeviceTimeouts.DEFAULT;
 
     private boolean heardQuorate;
     private RingId heardRing = RingId.NONE;
@@ -98,6 +103,10 @@ final class SimulatedQuorumConnection {
 
     boolean isArithmetic() {
         return isArithmetic;
+    }
+
+    BoundedWaits boundedWaits() {
+        return new BoundedWaits(ringTimeouts, deviceTimeouts);
     }
 
     /** Connects, unless the connection is open or no engine answers. */
@@ -215,6 +224,23 @@ final class SimulatedQuorumConnection {
     private static WriteQuorumRule.Report report(VotequorumInfo votes) {
         return new WriteQuorumRule.Report(
                 votes.flags(), votes.quorum(), votes.highestExpected(), votes.totalVotes(), votes.qdeviceVotes());
+    }
+
+    /** Polls the keys that the daemon tracks. */
+    void readTimeouts() {
+        if (!hasEngine()) {
+            return;
+        }
+        ringTimeouts = new RingTimeouts(number(RingTimeouts.TOKEN_KEY, 0), number(RingTimeouts.CONSENSUS_KEY, 0));
+        deviceTimeouts = new QdeviceTimeouts(
+                number("quorum.device.timeout", QdeviceTimeouts.DEFAULT.timeout()),
+                number("quorum.device.sync_timeout", QdeviceTimeouts.DEFAULT.syncTimeout()));
+        writing.timeoutsChanged(ringTimeouts, deviceTimeouts);
+    }
+
+    private long number(String key, long otherwise) {
+        CmapValue value = node.node().cmap().get(key);
+        return value == null ? otherwise : value.asLong();
     }
 
     /** Returns the cluster as the engine's cmap describes it. */
