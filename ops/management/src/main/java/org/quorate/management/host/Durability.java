@@ -20,8 +20,8 @@ public enum Durability {
     /** The operation does not change {@code /etc/pve}, or syncs by itself. */
     NONE;
 
-    /** This is longer than the 30 s after which pmxcfs answers with the reason. */
-    private static final int REQUIRED_SECONDS = 35;
+    /** pmxcfs answers with the reason after its call timeout, which is 149 s with 64 nodes and default timeouts. */
+    private static final int REQUIRED_SECONDS = 180;
 
     private static final int BEST_EFFORT_SECONDS = 5;
 

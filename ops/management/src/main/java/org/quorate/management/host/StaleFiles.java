@@ -19,7 +19,7 @@ public final class StaleFiles {
 
     private StaleFiles() {}
 
-    /** Throws the {@link #notice} if it lasts for 3 s. A write would block for 30 s, and then fail without a reason. */
+    /** Throws the {@link #notice} if it lasts for 3 s. A write would block, and then time out without a reason. */
     public static void requireNoWait(PmxcfsControl pmxcfs, HostClock time) throws IOException {
         Optional<String> notice = notice(pmxcfs);
         if (notice.isPresent()

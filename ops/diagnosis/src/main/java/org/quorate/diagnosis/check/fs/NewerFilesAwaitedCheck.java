@@ -20,7 +20,7 @@ public final class NewerFilesAwaitedCheck extends HealthCheck {
     public NewerFilesAwaitedCheck() {
         super("QR-FS-012", DoctorCheckStage.MACHINE, "Writes to /etc/pve wait for a node with newer files", """
                 pmxcfs has quorum, but may have missed changes that only an absent node has. Writes wait until
-                pve-cluster runs on that node, and fail with EBUSY after 30 s. If the node cannot come back,
+                pve-cluster runs on that node, and time out with EBUSY. If the node cannot come back,
                 'quorate fs accept-stale' continues without its changes.
                 """);
     }
