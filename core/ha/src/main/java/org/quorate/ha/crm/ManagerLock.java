@@ -10,6 +10,8 @@ import org.quorate.ha.spi.Locks;
 
 /** The CRM's hold on the manager lock, and the watchdog that resets a master which hangs while it has the lock (spec 75 §3.1). */
 final class ManagerLock {
+    /** A try can wait for the eviction of a node. After a longer one, the watchdog would expire before the next round, so it is repeated. */
+    private static final long LONGEST_TRY_MILLIS = HaTimes.CLIENT_TIMEOUT / 2;
 
     private final HaEnvironment env;
     private final LockWatch watch;
@@ -33,6 +35,7 @@ final class ManagerLock {
 
     /** Tries for up to five seconds, and updates an open watchdog on success. */
     Locks.Outcome take() {
+        boolean wasFree = false;
         for (int attempt = 0; attempt < Locks.TRIES; attempt++) {
             if (attempt > 0) {
                 env.clock().sleep(1000);
@@ -47,8 +50,11 @@ final class ManagerLock {
                     renewedAtMillis = start;
                     ownStamp =
                             env.policy().trustsLocks() ? ownStamp : env.locks().stamp(Locks.MASTER);
-                    updateWatchdog();
-                    return outcome;
+                    wasFree |= outcome == Locks.Outcome.ACQUIRED;
+                    if (env.clock().monotonicMillis() - start <= LONGEST_TRY_MILLIS) {
+                        updateWatchdog();
+                        return wasFree ? Locks.Outcome.ACQUIRED : outcome;
+                    }
                 }
             } catch (HaException failure) {
                 env.log().warn("unable to read the manager lock - " + failure.getMessage());

@@ -82,6 +82,9 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     /** The CPU time of the slowest round of this node's CRM. */
     public long slowestCrmRoundNanos;
 
+    /** How long the next change of a file or lock takes. */
+    public long nextChangeMillis;
+
     public boolean isLeavingLeases;
     public boolean isLrmStalled;
     public FileTraffic crmTraffic = new FileTraffic();
@@ -266,6 +269,8 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
     private void change(boolean permitted) {
         traffic.changes++;
+        cluster.nowMillis += nextChangeMillis;
+        nextChangeMillis = 0;
         require(permitted);
     }
 
