@@ -20,8 +20,8 @@ public enum Durability {
     /** The operation does not change {@code /etc/pve}, or syncs by itself. */
     NONE;
 
-    /** pmxcfs answers with the reason after its call timeout, which is 149 s with 64 nodes and default timeouts. */
-    private static final int REQUIRED_SECONDS = 180;
+    /** This is longer than the 30 s after which the pmxcfs of a small cluster answers with the reason. */
+    private static final int REQUIRED_SECONDS = 35;
 
     private static final int BEST_EFFORT_SECONDS = 5;
 
@@ -31,7 +31,11 @@ public enum Durability {
             return true;
         }
         try {
-            pmxcfs.sync(this == REQUIRED ? REQUIRED_SECONDS : BEST_EFFORT_SECONDS);
+            if (this == REQUIRED) {
+                pmxcfs.syncWhileResponsive(REQUIRED_SECONDS);
+            } else {
+                pmxcfs.sync(BEST_EFFORT_SECONDS);
+            }
             return true;
         } catch (InterruptedIOException interrupted) {
             throw interrupted;

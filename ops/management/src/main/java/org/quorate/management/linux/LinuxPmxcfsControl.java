@@ -14,6 +14,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.quorate.host.FsControlFrame;
 import org.quorate.host.StandardPaths;
@@ -42,15 +44,33 @@ public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
     private static final int QUERY_SECONDS = 10;
     private static final int CHANGE_SECONDS = 30;
 
+    /** This is longer than the longest call timeout of pmxcfs. */
+    private static final int LONGEST_SECONDS = 115;
+
     @Override
     public void sync(int timeoutSeconds) throws IOException {
-        boolean _ = within(timeoutSeconds, () -> {
-            // Another pmxcfs of an earlier release has no known mount. It syncs by itself within a second.
-            if (ask("sync").isEmpty() && equals(OF_THE_MACHINE)) {
-                syncWithoutSocket();
-            }
-            return true;
-        });
+        boolean _ = within(timeoutSeconds, this::requestSync);
+    }
+
+    @Override
+    public void syncWhileResponsive(int timeoutSeconds) throws IOException {
+        boolean _ = within(timeoutSeconds, this::requestSync, this::isResponsive);
+    }
+
+    private boolean requestSync() throws IOException {
+        // Another pmxcfs of an earlier release has no known mount. It syncs by itself within a second.
+        if (ask("sync").isEmpty() && equals(OF_THE_MACHINE)) {
+            syncWithoutSocket();
+        }
+        return true;
+    }
+
+    private boolean isResponsive() {
+        try {
+            return within(QUERY_SECONDS, () -> ask("members").isPresent());
+        } catch (IOException noAnswer) {
+            return false;
+        }
     }
 
     private static void syncWithoutSocket() throws IOException {
@@ -123,12 +143,20 @@ public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
     }
 
     private static <T> T within(int seconds, Callable<T> exchange) throws IOException {
+        return within(seconds, exchange, () -> false);
+    }
+
+    private static <T> T within(int seconds, Callable<T> exchange, BooleanSupplier mayTakeLonger) throws IOException {
         FutureTask<T> task = new FutureTask<>(exchange);
-        Thread.ofPlatform().daemon().name("pmxcfs request").start(task);
+        Thread thread = Thread.ofPlatform().daemon().name("pmxcfs request").start(task);
+        int limit = seconds;
         try {
-            return task.get(seconds, TimeUnit.SECONDS);
+            if (!thread.join(Duration.ofSeconds(seconds)) && mayTakeLonger.getAsBoolean()) {
+                limit = LONGEST_SECONDS;
+            }
+            return task.get(limit - seconds, TimeUnit.SECONDS);
         } catch (TimeoutException late) {
-            throw new IOException("pmxcfs has not answered within " + seconds + " s; a node's disk may hang", late);
+            throw new IOException("pmxcfs has not answered within " + limit + " s; a node's disk may hang", late);
         } catch (InterruptedException e) {
             throw LinuxThreads.interrupted();
         } catch (ExecutionException e) {

@@ -20,6 +20,14 @@ public interface PmxcfsControl {
      */
     void sync(int timeoutSeconds) throws IOException;
 
+    /**
+     * Works like {@link #sync}, but goes on waiting after the timeout if pmxcfs still answers other requests. It then ends the sync by
+     * itself at its call timeout, which is longer in a large cluster.
+     */
+    default void syncWhileResponsive(int timeoutSeconds) throws IOException {
+        sync(timeoutSeconds);
+    }
+
     /** Returns the nodes for whose files all writes wait. The list is empty if they do not wait for that reason. */
     List<AwaitedNode> awaitedNodes() throws IOException;
 
