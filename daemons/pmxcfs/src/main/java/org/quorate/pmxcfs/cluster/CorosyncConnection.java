@@ -482,8 +482,10 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
                 try {
                     present.administration().reload();
                     reload = CorosyncConfGuard.ReloadStatus.DONE;
-                } catch (RequestRefusedException | ClusterTimeoutException refused) {
+                } catch (ClusterTimeoutException late) {
                     // A ring that takes long to synchronize is no reason to leave the groups.
+                    log.log(Domain.DCDB, Level.CRIT, "corosync did not reload in time: " + late.getMessage());
+                } catch (RequestRefusedException refused) {
                     log.log(Domain.DCDB, Level.CRIT, "corosync refused to reload: " + refused.getMessage());
                 }
             });
