@@ -16,6 +16,9 @@ public record RingTimeouts(long token, long consensus) {
     /** The allowance for a state exchange, in which a sick member may have to be evicted first. */
     private static final long EXCHANGE_MILLIS = 10_000;
 
+    /** A call must fail before a lock that its caller has just taken can expire, or the caller would go on beside the next holder. */
+    private static final long LONGEST_SECONDS = 110;
+
     /** Returns for how many seconds the loss of a node may hold up writes (docs/operating/guarantees.md, "The call timeout"). */
     public long recoverySeconds(QdeviceTimeouts device) {
         // The eviction takes token + consensus. The second token timeout is a margin that grows with the cluster,
@@ -23,6 +26,6 @@ public record RingTimeouts(long token, long consensus) {
         long ringMillis = 2 * token + consensus;
         // The new ring may wait until qnetd has evicted the node too, 1.2 timeouts after the loss.
         long deviceMillis = 2 * device.timeout();
-        return Math.ceilDiv(Math.max(ringMillis, deviceMillis) + EXCHANGE_MILLIS, 1000);
+        return Math.min(Math.ceilDiv(Math.max(ringMillis, deviceMillis) + EXCHANGE_MILLIS, 1000), LONGEST_SECONDS);
     }
 }

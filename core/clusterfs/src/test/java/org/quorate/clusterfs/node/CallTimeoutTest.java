@@ -28,6 +28,7 @@ class CallTimeoutTest extends SteppedGroupTestBase {
         "6250, 7500, 10000, 30",
         "6900, 8280, 10000, 33",
         "22500, 27000, 10000, 82",
+        "43300, 51960, 10000, 110",
         "3000, 3600, 30000, 70"
     })
     void aWriteAndASyncFailAtTheTimeout(long token, long consensus, long device, int seconds) {

@@ -18,7 +18,7 @@ final class BoundedWaits {
     /** The documented rule is repeated here, so that the check does not rely on the code that it checks. */
     BoundedWaits(RingTimeouts ring, QdeviceTimeouts device) {
         long millis = Math.max(2 * ring.token() + ring.consensus(), 2 * device.timeout());
-        boundNanos = Math.max(30, Math.ceilDiv(millis, 1000) + 10) * SECOND + TICKS;
+        boundNanos = Math.clamp(Math.ceilDiv(millis, 1000) + 10, 30, 110) * SECOND + TICKS;
     }
 
     /** Returns the violation, or null if there is none. */
