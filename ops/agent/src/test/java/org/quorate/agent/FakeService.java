@@ -135,7 +135,7 @@ final class FakeService implements HostClock, RootAccount {
         };
         InvocationHandler others = (_, method, _) -> switch (method.getName()) {
             case "shortHostName" -> "n1";
-            case "notice", "sync" -> null;
+            case "notice", "sync", "syncWhileResponsive" -> null;
             case "awaitedNodes" -> List.of();
             default -> throw new AssertionError("a request has called " + method);
         };

@@ -84,7 +84,16 @@ final class FakeProcess {
 
     /** The calls that an interrupt aborts on Linux. */
     private static final Set<String> INTERRUPTIBLE = Set.of(
-            "pause", "run", "runAtTerminal", "runIntoGzip", "replace", "sync", "redeem", "install", "distribute");
+            "pause",
+            "run",
+            "runAtTerminal",
+            "runIntoGzip",
+            "replace",
+            "sync",
+            "syncWhileResponsive",
+            "redeem",
+            "install",
+            "distribute");
 
     final ManagedHost managedHost;
     /** The number of requests that the service is answering. */
