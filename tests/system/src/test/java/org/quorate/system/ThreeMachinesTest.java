@@ -391,13 +391,13 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
         assertThat(room.all()).noneMatch(BootedMachine::wasReset);
     }
 
-    /** Asserts that docs/operating/pvecm.md shows this output. */
+    /** Asserts that docs/reference/pvecm.md shows this output. */
     private static void assertInTheManual(String output) throws IOException {
         UnaryOperator<String> steady = text -> text.replaceAll(
                         "(?m)(?<=^Date:|^Ring ID:|^Config Version:|fingerprint is|/backup/config-).*|(?<=: |\\? )yes$| +$",
                         "")
                 .replaceAll("(?m) +$", "");
-        assertThat(steady.apply(Files.readString(Path.of("../../docs/operating/pvecm.md"))))
+        assertThat(steady.apply(Files.readString(Path.of("../../docs/reference/pvecm.md"))))
                 .contains(steady.apply(output));
     }
 }
