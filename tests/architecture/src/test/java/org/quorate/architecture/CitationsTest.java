@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that everything that comments and pages cite exists. {@code spec 20 §5.4} is a section of the page in
- * docs/internals/protocol whose name begins with 20, and {@code docs/operating/differences.md 3} is a row of that page.
+ * docs/internals/protocol whose name begins with 20, and {@code docs/reference/differences.md 3} is a row of that page.
  */
 class CitationsTest {
     private static final Path ROOT = RepositoryFiles.ROOT;
@@ -118,7 +118,7 @@ class CitationsTest {
 
     @Test
     void differencesAreThere() {
-        Set<String> rows = anchors(ROOT.resolve("docs/operating/differences.md"));
+        Set<String> rows = anchors(ROOT.resolve("docs/reference/differences.md"));
         List<String> missing = new ArrayList<>();
         TEXTS.forEach((file, text) -> {
             for (String number : all(DIFFERENCE, LINE_BREAK.matcher(text).replaceAll(" "))) {
@@ -132,7 +132,7 @@ class CitationsTest {
 
     @Test
     void differencesAreNumberedWithoutGapsOrRepeats() throws IOException {
-        List<Integer> rows = all(ANCHOR, Files.readString(ROOT.resolve("docs/operating/differences.md"))).stream()
+        List<Integer> rows = all(ANCHOR, Files.readString(ROOT.resolve("docs/reference/differences.md"))).stream()
                 .map(Integer::valueOf)
                 .sorted()
                 .toList();
