@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-ha-daemons</artifactId>
   <name>Quorate ha-daemons</name>
-  <description>The processes of the HA manager and of the watchdog multiplexer, and the resource drivers.</description>
+  <description>The processes of the HA manager and of the guard, and the resource drivers.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-ha</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>

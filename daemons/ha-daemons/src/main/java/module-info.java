@@ -1,4 +1,4 @@
-/** Runs the HA manager and the watchdog multiplexer on a real machine. */
+/** Runs the HA manager and the guard on a real machine. */
 module org.quorate.ha.daemons {
     requires com.fasterxml.jackson.databind;
     requires transitive org.quorate.client;

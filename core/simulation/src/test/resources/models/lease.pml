@@ -44,7 +44,7 @@ mtype phase = IDLE;
 mtype lrm = NONE;
 bool isKilled, isAboutToFeed, isUninterrupted, runsOnHolder;
 
-/* What is left of the lease under which frozen services have run. The guard may thaw them until it ends. */
+/* What is left of the lease under which paused services have run. The guard may resume them until it ends. */
 byte resumable;
 
 /* The holder's heartbeat to each grantor, and then its reply. A new heartbeat replaces the old one, which is then lost. */
@@ -206,7 +206,7 @@ active proctype cluster() {
     :: d_step { phase != IDLE && !isKilled -> isKilled = true; isAboutToFeed = false; watchdog = WATCHDOG }
     :: d_step { isAwake && phase == CONTAINING -> stopServices() }
 
-    /* The guard thaws the services by itself if the lease is renewed before its end. The LRM may stop or discard them. */
+    /* The guard resumes the services by itself if the lease is renewed before its end. The LRM may stop or discard them. */
     :: d_step { isAwake && phase == IDLE && resumable > 0 && lease > RESET -> runServices() }
     :: d_step { isAwake && phase != CONTAINING -> stopServices(); resumable = 0 }
 

@@ -28,7 +28,7 @@ public enum HaPolicy {
     }
 
     /** Returns whether the master records who may have started each service. */
-    public boolean tracksCustody() {
+    public boolean tracksRunState() {
         return this == SAFE;
     }
 
@@ -43,7 +43,7 @@ public enum HaPolicy {
     }
 
     /** Returns whether a failed read or query is logged and repeated, instead of failing the round or the service. */
-    public boolean outlastsErrors() {
+    public boolean retriesFailedReads() {
         return this == SAFE;
     }
 
@@ -53,7 +53,7 @@ public enum HaPolicy {
     }
 
     /** Returns whether a queued job is dropped as soon as its service is ignored or removed. */
-    public boolean sparesUnmanagedServices() {
+    public boolean skipsRemovedServices() {
         return this == SAFE;
     }
 }

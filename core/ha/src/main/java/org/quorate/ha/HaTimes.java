@@ -14,7 +14,7 @@ public final class HaTimes {
     /** A lock that was not renewed for this long can be removed. */
     public static final long LOCK_LIFETIME = 120_000;
 
-    /** The multiplexer stops feeding the device when a client's last update is older than this. */
+    /** watchdog-mux stops feeding the device when a client's last update is older than this. */
     public static final long CLIENT_TIMEOUT = 60_000;
 
     /** The watchdog device resets the machine when it was not fed for this long. */
@@ -22,7 +22,7 @@ public final class HaTimes {
 
     /**
      * A guarded node is reset at most this long after it began its last renewal of a lock. The device's timeout counts three times: for
-     * a pause of the multiplexer between deciding and feeding, for closing the device, which Linux takes for a feed, and for the expiry.
+     * a pause of watchdog-mux between deciding and feeding, for closing the device, which Linux takes for a feed, and for the expiry.
      * The rest is a margin for a device or a clock that is up to 10 % slow.
      */
     public static final long RESET_BOUND = CLIENT_TIMEOUT + 3 * DEVICE_TIMEOUT + 10_000;

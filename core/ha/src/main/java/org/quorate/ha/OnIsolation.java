@@ -2,7 +2,7 @@ package org.quorate.ha;
 
 /** What the guard does with a service when its node cannot renew its lease. */
 public enum OnIsolation implements Keyword {
-    /** The processes are frozen if nothing of them can reach shared storage afterwards, and killed otherwise. */
+    /** The processes are paused if nothing of them can reach shared storage afterwards, and killed otherwise. */
     AUTO,
     /** The processes are paused, and continue if no other node has taken the service over. */
     FREEZE,
@@ -12,7 +12,7 @@ public enum OnIsolation implements Keyword {
     RESET;
 
     /** Returns whether the processes may outlast a containment. */
-    public boolean mayFreeze() {
+    public boolean mayPause() {
         return this == AUTO || this == FREEZE;
     }
 }

@@ -39,7 +39,7 @@ public enum ResourceOption {
             "on-isolation",
             new OneOf("auto", "freeze", "kill", "reset"),
             "auto",
-            "What happens when the node cannot renew its lease: the service is frozen or killed, or the node is reset."
+            "What happens when the node cannot renew its lease: the service is paused or killed, or the node is reset."
                     + " `auto` takes the mildest of these that is known to be safe."),
     AFTER(
             "after",

@@ -40,7 +40,7 @@ public enum ResourceType {
     VM(guest("vm").with(Trait.MIGRATES_LIVE)),
     UNIT(hostService(ServiceIds.UNIT_TYPE, ResourceNames::refuseUnit)
             .allows(DISABLED_ON)
-            .with(Trait.FREEZES)),
+            .with(Trait.PAUSABLE)),
     ADDRESS(hostService(ServiceIds.ADDRESS_TYPE, ResourceNames::refuseAddress)
             .allows(INTERFACE)
             .byDefault(CHECK_INTERVAL, "1")
@@ -59,8 +59,8 @@ public enum ResourceType {
         HOST_SERVICE,
         /** It can move while it runs. */
         MIGRATES_LIVE,
-        /** All of it is processes, which the guard can freeze. */
-        FREEZES,
+        /** All of it is processes, which the guard can pause. */
+        PAUSABLE,
         /** Its driver checks its health even without the property {@code check}. */
         BUILT_IN_CHECK,
         /** Its check must not overlap with its start or its stop. */
@@ -90,7 +90,7 @@ public enum ResourceType {
     }
 
     private static Declaration guest(String word) {
-        return new Declaration(word, ResourceNames::refuseGuest).allows(GROUP).with(Trait.FREEZES);
+        return new Declaration(word, ResourceNames::refuseGuest).allows(GROUP).with(Trait.PAUSABLE);
     }
 
     private static Declaration hostService(String word, Function<String, Optional<String>> refuseName) {

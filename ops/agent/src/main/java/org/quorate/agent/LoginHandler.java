@@ -66,7 +66,7 @@ final class LoginHandler {
                     user,
                     () -> Secrets.areEqual(user, JoinToken.userOf(password)) && JoinToken.isOpen(managedHost, user)
                             ? null
-                            : "no such user or invitation");
+                            : "no such user or join token");
             tickets = credentials.current().tickets();
             ticket = tickets.issue(user);
         }

@@ -21,7 +21,7 @@ final class CommandGroups {
                     new Entry("pmxcfs", "Run the cluster file system (/etc/pve)"),
                     new Entry("api", "Run the HTTPS service (quorate-api, port 8006)"),
                     new Entry("ha", "Run the HA manager (quorate-ha)"),
-                    new Entry("watchdog-mux", "Run the watchdog multiplexer of the HA manager"),
+                    new Entry("watchdog-mux", "Run the HA manager's guard, which feeds the watchdog"),
                     new Entry("quorumtool", "* Show quorum, or set votes"),
                     new Entry("cfgtool", "* Show links, or reload or stop corosync"),
                     new Entry("cmapctl", "* Read and change the configuration map"),

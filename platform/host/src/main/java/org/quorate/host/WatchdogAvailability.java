@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds out whether the watchdog multiplexer could guard this machine. It neither opens the device nor connects to the
- * multiplexer, because both would arm the watchdog.
+ * Finds out whether watchdog-mux could guard this machine. It neither opens the device nor connects to
+ * watchdog-mux, because both would arm the watchdog.
  */
 public final class WatchdogAvailability {
     /** The watchdog device. */
     public static final Path DEVICE = Path.of("/dev/watchdog");
 
-    /** The socket of the multiplexer. */
+    /** The socket of watchdog-mux. */
     public static final Path SOCKET = Path.of("/run/watchdog-mux.sock");
 
-    /** The directory that exists while the multiplexer has clients. */
+    /** The directory that exists while watchdog-mux has clients. */
     public static final Path ACTIVE_MARKER = Path.of("/run/watchdog-mux.active");
 
     /** The file that may set {@code WATCHDOG_MODULE}. */
@@ -48,7 +48,7 @@ public final class WatchdogAvailability {
         return ofThisMachine().recordedChoice();
     }
 
-    /** Returns whether a multiplexer listens on the socket with this absolute path. */
+    /** Returns whether a watchdog-mux listens on the socket with this absolute path. */
     public static boolean isServed(Path socket) throws IOException {
         return Files.exists(socket) && ofThisMachine().hasListener(socket);
     }

@@ -51,7 +51,7 @@ class WatchdogAvailabilityTest {
     }
 
     @Test
-    void aDeviceMustBeStoppableAndFreeUnlessTheMultiplexerHasIt() throws IOException {
+    void aDeviceMustBeStoppableAndFreeUnlessTheGuardHasIt() throws IOException {
         // Like a device, a directory is no regular file.
         Files.createDirectories(root.resolve("dev/watchdog"));
         assertThat(problemWithModule("none")).isEmpty();

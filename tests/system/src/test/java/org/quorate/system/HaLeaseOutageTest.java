@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 /** Outages and planned work in a cluster with leases and both {@code freeze} and {@code kill} services. Nothing may reset a machine. */
 @Tag("soak")
 class HaLeaseOutageTest extends HaLeaseTestBase {
-    private static final List<String> FREEZING = UNITS.subList(0, 2);
+    private static final List<String> PAUSABLE = UNITS.subList(0, 2);
     private static final String KILLED = UNITS.getLast();
     private static final Duration OUTAGE = Duration.ofMinutes(2);
 
     @Override
     String serviceOptions(String unit) {
-        return "--on-isolation " + (FREEZING.contains(unit) ? "freeze" : "kill");
+        return "--on-isolation " + (PAUSABLE.contains(unit) ? "freeze" : "kill");
     }
 
     @Test
@@ -64,7 +64,7 @@ class HaLeaseOutageTest extends HaLeaseTestBase {
     @Order(3)
     void servicesContinueOrStartAgainAfterAllLinksWereDown() {
         awaitLeases();
-        List<String> pids = pidsOfFreezingServices();
+        List<String> pids = pidsOfPausableServices();
         int earlierRuns = log.runs().size();
         Instant began = Instant.now();
         room.all().forEach(BootedMachine::unplug);
@@ -83,36 +83,36 @@ class HaLeaseOutageTest extends HaLeaseTestBase {
         note("  all services run " + secondsBetween(repaired, Instant.now()) + " s after the links are back");
         awaitAllServices();
         assertNoReset();
-        assertThat(pidsOfFreezingServices()).isEqualTo(pids);
+        assertThat(pidsOfPausableServices()).isEqualTo(pids);
         assertThat(log.runs().stream().skip(earlierRuns).map(ServiceLog.Run::service))
-                .containsExactlyInAnyOrderElementsOf(UNITS.subList(FREEZING.size(), UNITS.size()));
+                .containsExactlyInAnyOrderElementsOf(UNITS.subList(PAUSABLE.size(), UNITS.size()));
     }
 
     @Test
     @MachineTestStep(from = "fiveServices", to = "fiveServices")
     @Order(4)
-    void aFrozenServiceThatWasTakenOverNeverWritesAgain() throws IOException {
-        String unit = FREEZING.getFirst();
+    void aPausedServiceThatWasTakenOverNeverWritesAgain() throws IOException {
+        String unit = PAUSABLE.getFirst();
         BootedMachine victim = withAService(nodeOf(unit));
         String instance = log.latest(unit).orElseThrow().instance();
         String pid = victim.output(mainPid(unit)).strip();
         assertRecovered("isolation with on-isolation freeze", victim, victim::unplug);
         victim.output("test -e /proc/" + pid);
-        ServiceLog.Run frozen = log.runs().get(instances().indexOf(instance));
+        ServiceLog.Run paused = log.runs().get(instances().indexOf(instance));
 
         rejoin(victim);
         victim.await("! test -e /proc/" + pid);
-        assertThat(log.runs()).contains(frozen);
+        assertThat(log.runs()).contains(paused);
         assertThat(HaTestService.fencingToken(room, log.latest(unit).orElseThrow()))
-                .isGreaterThan(HaTestService.fencingToken(room, frozen));
+                .isGreaterThan(HaTestService.fencingToken(room, paused));
         assertNoReset();
     }
 
     @Test
     @MachineTestStep(from = "fiveServices", to = "fiveServices")
     @Order(5)
-    void aFrozenServiceIsNotThawedJustBeforeItsSickNodeGivesItUp() {
-        BootedMachine victim = nodeOf(FREEZING.getFirst());
+    void aPausedServiceIsNotResumedJustBeforeItsSickNodeGivesItUp() {
+        BootedMachine victim = nodeOf(PAUSABLE.getFirst());
         if (!nodeOf(KILLED).equals(victim)) {
             victim.output("ha-manager relocate systemd:" + KILLED + ' ' + victim);
             awaitHa(KILLED + " to move", () -> nodeOf(KILLED).equals(victim));
@@ -151,8 +151,8 @@ class HaLeaseOutageTest extends HaLeaseTestBase {
         machine.plug();
     }
 
-    private List<String> pidsOfFreezingServices() {
-        return FREEZING.stream()
+    private List<String> pidsOfPausableServices() {
+        return PAUSABLE.stream()
                 .map(unit -> nodeOf(unit) + " " + nodeOf(unit).output(mainPid(unit)))
                 .toList();
     }

@@ -11,7 +11,7 @@ class HaStalledDaemonsTest extends HaMachinesTestBase {
     @Test
     @MachineTestStep(from = "fiveServices", to = "fiveServices")
     @Order(1)
-    void theMultiplexerIsStopped() throws IOException {
+    void theGuardIsStopped() throws IOException {
         assertResetAfterSigstop(busiestFollower(), "watchdog-mux", "no expiry was recorded");
     }
 

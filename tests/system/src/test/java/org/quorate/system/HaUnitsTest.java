@@ -171,7 +171,7 @@ class HaUnitsTest extends BootedMachinesTestBase {
     @Test
     @MachineTestStep(from = "managedService")
     @Order(6)
-    void removingThePackageStopsAUnitThatWasLeftFrozen() {
+    void removingThePackageStopsAUnitThatWasLeftPaused() {
         one.output("systemctl stop quorate-ha && systemctl is-active web");
         one.output("apt-get -y purge quorate");
         one.output("! systemctl is-active web");

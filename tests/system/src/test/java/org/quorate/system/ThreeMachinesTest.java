@@ -141,7 +141,7 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
         assertOneCluster(one, two, three);
         assertThat(one.output(losses)).isEqualTo(before);
         assertThat(one.output("cat /etc/pve/nodes/pvhp3/lxc/200.conf")).isEqualTo("name: mail\n");
-        assertThat(refused(three, invited + " --force")).contains("the invitation has expired or has been used");
+        assertThat(refused(three, invited + " --force")).contains("the join token has expired or has been used");
         assertInTheManual(one.output("pvecm status"));
         two.output("ssh -o BatchMode=yes 10.77.0.3 ssh -o BatchMode=yes 10.77.1.2 true");
     }

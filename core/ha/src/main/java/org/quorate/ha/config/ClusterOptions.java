@@ -41,7 +41,7 @@ public record ClusterOptions(boolean usesLeases, int failoverSeconds, int port, 
     }
 
     /** Returns whether the operator has asked for no failover time, so that nothing happens sooner than with Proxmox's manager. */
-    public boolean isPatient() {
-        return LeaseTimes.isPatient(failoverSeconds);
+    public boolean hasProxmoxTiming() {
+        return LeaseTimes.hasProxmoxTiming(failoverSeconds);
     }
 }

@@ -69,8 +69,8 @@ public final class PropertyValues {
         if (key.equals(ServiceOptions.ON_ISOLATION) && value.equals("freeze")) {
             ResourceType.find(type)
                     .ifPresent(resource -> require(
-                            resource.has(ResourceType.Trait.FREEZES),
-                            "only a unit or a guest can be frozen; use kill or reset"));
+                            resource.has(ResourceType.Trait.PAUSABLE),
+                            "only a unit or a guest can be paused; use kill or reset"));
         }
         return value;
     }

@@ -99,8 +99,8 @@ public record Resources(SortedMap<String, Resource> bySid, String digest, StartO
         return resource != null && !resource.isDefined();
     }
 
-    /** Returns whether the service gets a fencing token. A guest has no environment, and needs one only to be thawed. */
+    /** Returns whether the service gets a fencing token. A guest has no environment, and needs one only to be resumed. */
     public boolean needsToken(String sid) {
-        return ServiceIds.isHostService(sid) || order.onIsolation(sid).mayFreeze();
+        return ServiceIds.isHostService(sid) || order.onIsolation(sid).mayPause();
     }
 }

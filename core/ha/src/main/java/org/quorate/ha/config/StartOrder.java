@@ -54,7 +54,7 @@ public final class StartOrder {
                 .toList();
     }
 
-    /** A service cannot stay frozen while something that it uses is stopped. An address is only taken away for a while. */
+    /** A service cannot stay paused while something that it uses is stopped. An address is only taken away for a while. */
     private void place(String sid) {
         List<String> before = known(sid);
         depths.put(sid, before.stream().mapToInt(each -> depth(each) + 1).max().orElse(0));
@@ -65,11 +65,11 @@ public final class StartOrder {
                 .filter(each -> !Trait.STATELESS.appliesTo(each))
                 .map(this::onIsolation)
                 .toList();
-        boolean canFreeze = Trait.FREEZES.appliesTo(sid) && below.stream().allMatch(OnIsolation::mayFreeze);
-        if (wanted.mayFreeze() && !canFreeze) {
+        boolean canPause = Trait.PAUSABLE.appliesTo(sid) && below.stream().allMatch(OnIsolation::mayPause);
+        if (wanted.mayPause() && !canPause) {
             containments.put(sid, OnIsolation.KILL);
         } else {
-            containments.put(sid, wanted.mayFreeze() && below.contains(OnIsolation.AUTO) ? OnIsolation.AUTO : wanted);
+            containments.put(sid, wanted.mayPause() && below.contains(OnIsolation.AUTO) ? OnIsolation.AUTO : wanted);
         }
     }
 
@@ -122,7 +122,7 @@ public final class StartOrder {
         return Collections.unmodifiableSortedSet(groups.getOrDefault(sid, Collections.emptySortedSet()));
     }
 
-    /** Returns how the guard contains the service, which is {@code kill} if {@code freeze} is not possible. */
+    /** Returns how the guard contains the service, which is {@code kill} if it cannot be paused. */
     public OnIsolation onIsolation(String sid) {
         Resource resource = resources.get(sid);
         boolean resets = resource != null && resource.options().onIsolation() == OnIsolation.RESET;

@@ -250,7 +250,7 @@ public final class Crm {
 
     private void becomeMaster() {
         try {
-            guardIfNeeded();
+            openWatchdogIfNeeded();
             if (env.policy().hasTerms()) {
                 env.store()
                         .claimTerm(
@@ -264,7 +264,7 @@ public final class Crm {
         } catch (HaException failure) {
             log.error("unable to become master - " + failure.getMessage());
             lock.release();
-            lock.unguard();
+            lock.closeWatchdog();
             enter(State.SLAVE);
         }
     }
@@ -284,7 +284,7 @@ public final class Crm {
             if (leases.isOn() && !canBeMaster()) {
                 throw new HaException("only a node with a watchdog can recover guests");
             }
-            guardIfNeeded();
+            openWatchdogIfNeeded();
         } catch (HaException failure) {
             log.error("unable to stay master - " + failure.getMessage());
             lock.release();
@@ -297,17 +297,17 @@ public final class Crm {
             idleRounds = 0;
             log.info("cluster had no service configured for " + MAX_IDLE_ROUNDS + " rounds, going idle.");
             lock.release();
-            lock.unguard();
+            lock.closeWatchdog();
             enter(State.WAIT_FOR_QUORUM);
         }
     }
 
-    private void guardIfNeeded() {
+    private void openWatchdogIfNeeded() {
         if (master == null ? leases.isOn() : !master.needsWatchdog()) {
-            lock.unguard();
+            lock.closeWatchdog();
             return;
         }
-        if (lock.isGuarded()) {
+        if (lock.hasOpenWatchdog()) {
             return;
         }
         if (!disarmed && isRecordedAsDisarmed()) {
@@ -317,7 +317,7 @@ public final class Crm {
         // Under the safe policy, no round that can assign services runs without the watchdog, not even the one that
         // arms HA again.
         if (!disarmed || (env.policy().guardsEveryRound() && (env.store().hasCommands() || !isRecordedAsDisarmed()))) {
-            lock.guard();
+            lock.openWatchdog();
         }
     }
 
@@ -334,7 +334,7 @@ public final class Crm {
     private void work(boolean refreshed) {
         if (state == State.LOST_MANAGER_LOCK) {
             demand = Demand.UNHEALTHY;
-            lock.unguard();
+            lock.closeWatchdog();
             env.event(
                     HaEvent.Kind.LOST_MASTER,
                     "",
@@ -344,7 +344,7 @@ public final class Crm {
                 enter(State.WAIT_FOR_QUORUM);
             }
         } else if (state == State.MASTER && exitRequested) {
-            lock.unguard();
+            lock.closeWatchdog();
             log.info("voluntary release CRM lock");
             if (!lock.release()) {
                 log.notice("CRM lock release failed, let the lock timeout");
@@ -366,7 +366,8 @@ public final class Crm {
                 env.view().refresh();
             }
             present.round(
-                    lock.renewedAtMillis(), lock.isGuarded() || !env.policy().guardsEveryRound());
+                    lock.renewedAtMillis(),
+                    lock.hasOpenWatchdog() || !env.policy().guardsEveryRound());
             managedLastRound = true;
         } catch (HaException failure) {
             log.error("got unexpected error - " + failure.getMessage());
@@ -377,10 +378,10 @@ public final class Crm {
             log.info(disarmed ? "HA stack fully disarmed, releasing CRM watchdog" : "re-arming HA stack");
         }
         if (disarmed || !present.needsWatchdog()) {
-            lock.unguard();
+            lock.closeWatchdog();
         }
         if (present.isBusy()) {
-            scheduler.hurry();
+            scheduler.shortenRounds();
         }
     }
 

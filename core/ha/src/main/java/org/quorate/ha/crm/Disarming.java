@@ -7,12 +7,12 @@ import org.quorate.base.log.Level;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.Disarm;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 
@@ -72,9 +72,9 @@ final class Disarming {
             // The file may have moved without its guest.
             status.isRebuilding |= round.env.policy().followsGuestFile();
         }
-        if (round.env.policy().tracksCustody()) {
+        if (round.env.policy().tracksRunState()) {
             // Nothing that an LRM reported before says anything about what the operator did meanwhile.
-            entry.custody = Custody.UNKNOWN;
+            entry.runState = RunState.UNKNOWN;
             entry.running = false;
             entry.uid = Round.newUid(round.env);
         }
@@ -101,11 +101,11 @@ final class Disarming {
 
     /** Suspends all services, and returns whether all LRMs have released their watchdogs. */
     boolean advance(Disarm disarm) {
-        status.services.values().removeIf(entry -> entry.custody == Custody.PROBING);
+        status.services.values().removeIf(entry -> entry.runState == RunState.PROBING);
         status.services.forEach((sid, entry) -> {
             if (disarm.ignoresServices()) {
                 strip(entry);
-                entry.custody = Custody.UNKNOWN;
+                entry.runState = RunState.UNKNOWN;
             } else if (entry.state != ServiceState.FREEZE && entry.state != ServiceState.ERROR) {
                 log.info("disarm: freezing service '" + sid + "' (was '" + entry.state.word() + "')");
                 strip(entry);

@@ -30,7 +30,7 @@ final class FenceDeviceMonitor {
      *
      * @param isTest whether the node was running when it began
      */
-    private record Query(PowerCall call, boolean isTest) {}
+    private record Query(FenceLevelAction call, boolean isTest) {}
 
     /** The timestamp of a node's lrm_status, and the time, at which a test has answered "off". */
     private record Suspicion(long lrmTimestamp, long sinceMillis) {}
@@ -170,7 +170,8 @@ final class FenceDeviceMonitor {
         level.devices().forEach(this::settleSuspicion);
         if (!pending.containsKey(level) && isDue(level)) {
             pending.put(
-                    level, new Query(PowerCall.begin(env, level, env.machine()::queryPower), isRunning(level.node())));
+                    level,
+                    new Query(FenceLevelAction.begin(env, level, env.machine()::queryPower), isRunning(level.node())));
         }
     }
 

@@ -14,12 +14,12 @@ import org.quorate.ha.fencing.TakeoverJudge;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.Locks;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 
@@ -69,7 +69,7 @@ final class Fencing {
             ServiceEntry entry = service.getValue();
             if (entry.state == ServiceState.FENCE) {
                 if (fenced.computeIfAbsent(entry.node, node -> fence(round, node, asOfMillis))) {
-                    round.setCustody(entry, Custody.STOPPED);
+                    round.setRunState(entry, RunState.STOPPED);
                     round.change(service.getKey(), entry, ServiceState.RECOVERY);
                 }
                 changed |= entry.state != ServiceState.FENCE;
@@ -79,7 +79,7 @@ final class Fencing {
             if (fenced.containsKey(node)) {
                 continue;
             }
-            if (power.isRival(node, round.reports.modeOf(node))) {
+            if (power.isFenceRacePeer(node, round.reports.modeOf(node))) {
                 changed |= fence(round, node, asOfMillis);
             } else if (status.stateOf(node) == NodeState.FENCE) {
                 env.log().notice("node '" + node + "' in fence state but no services to-fence! admin interference?!");
@@ -175,9 +175,9 @@ final class Fencing {
             // A migration may have ended without the master learning of it.
             String home = Objects.requireNonNullElse(round.resource(sid).home(), node);
             if (!home.equals(node)) {
-                entry.custody = Custody.UNKNOWN;
+                entry.runState = RunState.UNKNOWN;
             }
-            round.changeOn(sid, entry, round.onward(sid), home);
+            round.changeOn(sid, entry, round.nextSteadyState(sid), home);
         });
         env.event(
                 HaEvent.Kind.FENCE_WITHDRAWN,

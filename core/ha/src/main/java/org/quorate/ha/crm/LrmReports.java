@@ -48,7 +48,7 @@ final class LrmReports {
         try {
             return env.store().readLrmStatus(node);
         } catch (HaException failure) {
-            if (!env.policy().outlastsErrors()) {
+            if (!env.policy().retriesFailedReads()) {
                 throw failure;
             }
             // One damaged file must not stop the management of all other nodes.

@@ -29,7 +29,7 @@ final class ManagerLock {
         return renewedAtMillis;
     }
 
-    boolean isGuarded() {
+    boolean hasOpenWatchdog() {
         return watchdogOpen;
     }
 
@@ -86,14 +86,14 @@ final class ManagerLock {
      *
      * @throws HaException if there is none
      */
-    void guard() {
+    void openWatchdog() {
         env.watchdog().open();
         watchdogOpen = true;
         updateWatchdog();
         env.event(HaEvent.Kind.WATCHDOG_ARMED, "", env.node(), "The CRM has opened its watchdog.");
     }
 
-    void unguard() {
+    void closeWatchdog() {
         if (watchdogOpen) {
             watchdogOpen = false;
             try {

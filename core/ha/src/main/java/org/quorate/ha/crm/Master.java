@@ -32,7 +32,6 @@ import org.quorate.ha.placement.NodeSelector;
 import org.quorate.ha.placement.Usage;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.VoteStatus;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.Disarm;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
@@ -40,6 +39,7 @@ import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 
@@ -287,7 +287,7 @@ final class Master {
                     && isSilent
                     && guard != null
                     && guard.running().contains(sid)) {
-                round.setCustody(entry, Custody.UNKNOWN);
+                round.setRunState(entry, RunState.UNKNOWN);
             }
         });
     }
@@ -362,7 +362,7 @@ final class Master {
         if (ServiceIds.isHostService(sid)) {
             env.log().info("adding new service '" + sid + "', asking all nodes whether they run it");
             ServiceEntry entry = new ServiceEntry(ServiceState.REQUEST_START, env.node(), Round.newUid(env));
-            entry.custody = Custody.PROBING;
+            entry.runState = RunState.PROBING;
             status.services.put(sid, entry);
         } else if (home != null) {
             env.log().info("adding new service '" + sid + "' on node '" + home + "'");
@@ -376,7 +376,7 @@ final class Master {
         try {
             return env.store().takeCommands();
         } catch (HaException failure) {
-            if (!env.policy().outlastsErrors()) {
+            if (!env.policy().retriesFailedReads()) {
                 throw failure;
             }
             // A node that died with the lock of the commands must not delay its own recovery.
@@ -400,7 +400,7 @@ final class Master {
     private void settle(Round round, Set<String> sids, long renewedAtMillis) {
         fullyDisarmed = false;
         if (status.disarm == null) {
-            fenceFrozenOfNodesThatAreOff(round);
+            fenceUnmanagedOfNodesThatAreOff(round);
         }
         boolean changed = true;
         while (changed) {
@@ -412,8 +412,8 @@ final class Master {
         }
     }
 
-    /** A frozen service waits for its node without a limit, unless the operator says that the node will not come back. */
-    private void fenceFrozenOfNodesThatAreOff(Round round) {
+    /** A service in the state {@code freeze} waits for its node without a limit, unless the node is confirmed off. */
+    private void fenceUnmanagedOfNodesThatAreOff(Round round) {
         Map<String, Boolean> off = new HashMap<>();
         status.services.forEach((sid, entry) -> {
             if (entry.state == ServiceState.FREEZE && off.computeIfAbsent(entry.node, this::isConfirmedOff)) {

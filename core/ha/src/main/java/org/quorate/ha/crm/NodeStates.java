@@ -103,7 +103,7 @@ final class NodeStates {
         }
         return now >= until
                 && reports.silenceOf(node) >= RESUME_MILLIS
-                && (!leases.options().isPatient() || isLeaseEnding(node));
+                && (!leases.options().hasProxmoxTiming() || isLeaseEnding(node));
     }
 
     /** Returns whether the node is in the ring, and has not abandoned its services. */
@@ -152,7 +152,7 @@ final class NodeStates {
             // A request notifies the operator and keeps the node from extending its lease, so by default it comes late.
             return !isWorking(node)
                     && !leases.isRenewing(node)
-                    && (!leases.options().isPatient()
+                    && (!leases.options().hasProxmoxTiming()
                             || isLeaseEnding(node)
                             || authority.isAbsentFor(node, HaTimes.FENCE_DELAY));
         }

@@ -51,7 +51,7 @@ final class PowerFencing {
         long notBefore;
 
         @Nullable
-        PowerCall call;
+        FenceLevelAction call;
 
         /** The levels that have failed since the last pause. */
         final Set<Level> failed = new HashSet<>();
@@ -98,8 +98,8 @@ final class PowerFencing {
      * Returns whether the absent peer of a cluster with two_node is about to switch this node off for its services. This node must then
      * be quicker, although it may have nothing to recover.
      */
-    boolean isRival(String node, LrmMode mode) {
-        if (!authority.isAbsentFor(node, leases.options().isPatient() ? HaTimes.FENCE_DELAY : 0)
+    boolean isFenceRacePeer(String node, LrmMode mode) {
+        if (!authority.isAbsentFor(node, leases.options().hasProxmoxTiming() ? HaTimes.FENCE_DELAY : 0)
                 || mode == LrmMode.RESTART
                 || mode == LrmMode.SHUTDOWN
                 || leases.isHeard(node)
@@ -160,14 +160,14 @@ final class PowerFencing {
                     .filter(Predicate.not(attempt.failed::contains))
                     .findFirst()
                     .orElse(levels.getFirst());
-            attempt.call = PowerCall.begin(env, level, this::switchOff);
+            attempt.call = FenceLevelAction.begin(env, level, this::switchOff);
         }
         return attempt.hasFailed ? FenceWait.POWER_FAILED : FenceWait.POWER;
     }
 
     /** By default, no node is switched off before Proxmox's manager would have reset it, or with two_node have run its services twice. */
     private boolean isDue(String node, FenceWait wait, boolean isDuel) {
-        if (!leases.options().isPatient()) {
+        if (!leases.options().hasProxmoxTiming()) {
             // A node whose pmxcfs or corosync restarts is absent at once, and only its heartbeats would spare it.
             if (leases.hasWrittenUnheard(node)
                     && !authority.isAbsentFor(
@@ -198,7 +198,7 @@ final class PowerFencing {
         }
         // Calm rounds notice an absence later, and without leases the other side must wait for the manager lock first.
         return HEAD_START_MILLIS
-                + (leases.options().isPatient() ? 2 * HaTimes.ROUND : 0)
+                + (leases.options().hasProxmoxTiming() ? 2 * HaTimes.ROUND : 0)
                 + (leases.isOn() ? 0 : 2 * HaTimes.ROUND);
     }
 
@@ -240,7 +240,7 @@ final class PowerFencing {
     }
 
     /** A level that the operator has changed meanwhile proves nothing, because it may have been the wrong one or half of a pair. */
-    private void collect(String node, Attempt attempt, PowerCall call, List<Level> trusted) {
+    private void collect(String node, Attempt attempt, FenceLevelAction call, List<Level> trusted) {
         boolean isOff = call.isOff() && trusted.contains(call.level());
         if (isOff) {
             confirm(node, call.lrmTimestamp());

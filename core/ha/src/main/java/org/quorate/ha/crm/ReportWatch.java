@@ -7,10 +7,10 @@ import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resources;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.spi.HaEnvironment;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.store.FileWatch;
 import org.quorate.ha.store.PveStore;
@@ -41,7 +41,7 @@ final class ReportWatch {
         Set<String> nodes = new TreeSet<>();
         status.services.forEach((sid, entry) -> {
             if (ServiceIds.isHostService(sid)) {
-                boolean awaitsAll = entry.isFailing || entry.custody == Custody.PROBING;
+                boolean awaitsAll = entry.isFailing || entry.runState == RunState.PROBING;
                 nodes.addAll(awaitsAll ? status.nodes.keySet() : Set.of(entry.node));
             }
         });

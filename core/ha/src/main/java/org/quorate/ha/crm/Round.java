@@ -16,9 +16,9 @@ import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.VoteStatus;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 
@@ -108,19 +108,19 @@ final class Round {
                 .anyMatch(partner -> status.services.containsKey(partner) && configured.isPinned(partner));
     }
 
-    /** Returns the state in which a service goes on after a move, a recovery or a freeze. */
-    ServiceState onward(String sid) {
+    /** Returns the state in which a service goes on after a move, a recovery or the state {@code freeze}. */
+    ServiceState nextSteadyState(String sid) {
         return resource(sid).state() == RequestedState.STARTED ? ServiceState.STARTED : ServiceState.REQUEST_STOP;
     }
 
-    void setCustody(ServiceEntry entry, Custody custody) {
-        if (env.policy().tracksCustody()) {
-            entry.custody = custody;
+    void setRunState(ServiceEntry entry, RunState runState) {
+        if (env.policy().tracksRunState()) {
+            entry.runState = runState;
         }
     }
 
     void renewToken(String sid, ServiceEntry entry) {
-        if (env.policy().tracksCustody() && configured.needsToken(sid)) {
+        if (env.policy().tracksRunState() && configured.needsToken(sid)) {
             // The clock keeps the tokens growing when a resource is added again, or the status is lost.
             entry.token = Math.max(entry.token + 1, env.clock().epochSeconds());
         }
@@ -187,11 +187,11 @@ final class Round {
         entry.uid = newUid(env);
         setParameters.run();
         hasChanged = true;
-        if (state == ServiceState.STARTED && (entry.custody == Custody.STOPPED || entry.token == 0)) {
+        if (state == ServiceState.STARTED && (entry.runState == RunState.STOPPED || entry.token == 0)) {
             renewToken(sid, entry);
         }
-        if (state == ServiceState.STARTED && entry.custody == Custody.STOPPED) {
-            entry.custody = Custody.LRM;
+        if (state == ServiceState.STARTED && entry.runState == RunState.STOPPED) {
+            entry.runState = RunState.LRM;
         }
         selector.usage().recount(sid, entry);
         log.info("service '" + sid + "': state changed from '" + former.word() + "' to '" + state.word() + "'"

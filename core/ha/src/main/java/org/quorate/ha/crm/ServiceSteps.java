@@ -11,11 +11,11 @@ import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.placement.NodeSelector;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 
@@ -54,15 +54,15 @@ final class ServiceSteps {
     /** Makes one step, and returns whether the service's state has changed. */
     static boolean step(Round round, String sid, ServiceEntry entry) {
         ServiceState before = entry.state;
-        if (entry.custody != Custody.PROBING) {
+        if (entry.runState != RunState.PROBING) {
             new ServiceSteps(round, sid, entry).run();
         }
         return entry.state != before;
     }
 
     private void run() {
-        if (entry.custody == Custody.UNKNOWN && (result.isPresent() || entry.running)) {
-            round.setCustody(entry, Custody.LRM);
+        if (entry.runState == RunState.UNKNOWN && (result.isPresent() || entry.running)) {
+            round.setRunState(entry, RunState.LRM);
         }
         if (hasLeftUnreported()) {
             if (Objects.equals(round.resource(sid).home(), entry.target)) {
@@ -75,7 +75,7 @@ final class ServiceSteps {
             return;
         }
         if (wouldLoseStopCommand()) {
-            obey(true);
+            consumeCommand(true);
             return;
         }
         switch (entry.state) {
@@ -84,7 +84,7 @@ final class ServiceSteps {
             case MIGRATE, RELOCATE, REQUEST_START_BALANCE -> moving();
             case STOPPED -> stopped();
             case STARTED -> started();
-            case FREEZE -> frozen();
+            case FREEZE -> unmanaged();
             case ERROR -> stopIfDisabled();
             case RECOVERY -> recovery();
             case FENCE -> {}
@@ -149,7 +149,7 @@ final class ServiceSteps {
         if (result.isEmpty()) {
             fenceIfLost();
         } else if (result.getAsInt() == JobResult.SUCCESS) {
-            round.setCustody(entry, Custody.STOPPED);
+            round.setRunState(entry, RunState.STOPPED);
             round.change(sid, entry, ServiceState.STOPPED);
             round.env.event(HaEvent.Kind.SERVICE_STOPPED, sid, entry.node, sid + " is stopped on " + entry.node + ".");
         } else {
@@ -164,9 +164,13 @@ final class ServiceSteps {
                     // A guest that was migrated live runs on its target before the LRM there knows of it.
                     boolean mayRun = entry.state == ServiceState.MIGRATE
                             && ServiceIds.migratesLive(sid)
-                            && entry.custody != Custody.STOPPED;
-                    round.setCustody(entry, mayRun ? Custody.UNKNOWN : Custody.STOPPED);
-                    round.changeOn(sid, entry, round.onward(sid), Objects.requireNonNullElse(entry.target, entry.node));
+                            && entry.runState != RunState.STOPPED;
+                    round.setRunState(entry, mayRun ? RunState.UNKNOWN : RunState.STOPPED);
+                    round.changeOn(
+                            sid,
+                            entry,
+                            round.nextSteadyState(sid),
+                            Objects.requireNonNullElse(entry.target, entry.node));
                     return;
                 }
                 case JobResult.WRONG_NODE ->
@@ -174,7 +178,7 @@ final class ServiceSteps {
                             sid, entry, "service '" + sid + "' - migration failed: service registered on wrong node!");
                 case JobResult.IGNORED -> {
                     log.info("service '" + sid + "' - rebalance-on-start request ignored - service already running");
-                    round.changeOn(sid, entry, round.onward(sid), entry.node);
+                    round.changeOn(sid, entry, round.nextSteadyState(sid), entry.node);
                 }
                 default -> {
                     if (result.getAsInt() == JobResult.FAILURE
@@ -183,7 +187,7 @@ final class ServiceSteps {
                         return;
                     }
                     log.error("service '" + sid + "' - migration failed (exit code " + result.getAsInt() + ")");
-                    round.changeOn(sid, entry, round.onward(sid), entry.node);
+                    round.changeOn(sid, entry, round.nextSteadyState(sid), entry.node);
                     return;
                 }
             }
@@ -196,16 +200,16 @@ final class ServiceSteps {
         if (home != null && !home.equals(entry.node)) {
             log.info("fixup service '" + sid + "' location (" + entry.node + " => " + home + ")");
             entry.node = home;
-            round.setCustody(entry, Custody.UNKNOWN);
+            round.setRunState(entry, RunState.UNKNOWN);
         }
         if (!entry.command.isEmpty()) {
-            obey(false);
+            consumeCommand(false);
             if (entry.state != ServiceState.STOPPED) {
                 return;
             }
         }
-        if (round.env.policy().tracksCustody()
-                && entry.custody == Custody.UNKNOWN
+        if (round.env.policy().tracksRunState()
+                && entry.runState == RunState.UNKNOWN
                 && wanted != RequestedState.STARTED
                 && round.status.isOnline(entry.node)) {
             // An idle LRM does not look at a stopped service, so nothing else would ever prove that it does not run.
@@ -229,7 +233,7 @@ final class ServiceSteps {
     }
 
     /** Uses up the operator's command. */
-    private void obey(boolean running) {
+    private void consumeCommand(boolean running) {
         String task = entry.command.getFirst();
         String argument = entry.command.size() > 1 ? entry.command.get(1) : "";
         entry.command = List.of();
@@ -285,7 +289,7 @@ final class ServiceSteps {
         } else if (wanted == RequestedState.IGNORED) {
             reportIgnored();
         } else if (!entry.command.isEmpty()) {
-            obey(true);
+            consumeCommand(true);
         } else if (hasHostServiceFailed()) {
             hostServiceFailed();
         } else if (result.isEmpty() || result.getAsInt() == JobResult.SUCCESS) {
@@ -438,12 +442,12 @@ final class ServiceSteps {
         }
     }
 
-    private void frozen() {
+    private void unmanaged() {
         LrmMode mode = round.reports.modeOf(entry.node);
-        // Proxmox leaves the services frozen if their node comes back from a reboot straight into maintenance.
+        // Proxmox leaves the services in this state if their node reboots straight into maintenance.
         if (mode == LrmMode.ACTIVE
                 || (mode == LrmMode.MAINTENANCE && round.env.policy().completesTransitions())) {
-            round.change(sid, entry, round.onward(sid));
+            round.change(sid, entry, round.nextSteadyState(sid));
         }
     }
 
@@ -488,7 +492,7 @@ final class ServiceSteps {
                             + "' to allow its start."));
             round.moveGuestFile(sid, from, to);
         }
-        round.changeOn(sid, entry, round.onward(sid), to);
+        round.changeOn(sid, entry, round.nextSteadyState(sid), to);
         round.env.event(
                 HaEvent.Kind.SERVICE_RECOVERED,
                 sid,
@@ -506,8 +510,8 @@ final class ServiceSteps {
             round.fail(sid, entry, "service '" + sid + "' cannot be recovered, because its guest no longer exists");
         } else {
             log.info("fixup service '" + sid + "' location (" + entry.node + " => " + home + ")");
-            round.setCustody(entry, Custody.UNKNOWN);
-            round.changeOn(sid, entry, round.onward(sid), home);
+            round.setRunState(entry, RunState.UNKNOWN);
+            round.changeOn(sid, entry, round.nextSteadyState(sid), home);
         }
     }
 }

@@ -15,16 +15,16 @@ import org.quorate.ha.ServiceIds;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.spi.HaEnvironment;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.Disarm;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.NodeObservation;
 import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
-import org.quorate.ha.status.Testimony;
 
 /**
  * Rebuilds a status that has gone back in time from what the nodes run. No LRM starts, stops or resumes a service meanwhile, so the
@@ -68,9 +68,9 @@ final class StatusRebuild {
         SortedSet<String> answered = new TreeSet<>();
         SortedMap<String, String> hosts = new TreeMap<>();
         for (String node : env.view().members().keySet()) {
-            Testimony answer = round.reports
+            NodeObservation answer = round.reports
                     .of(node)
-                    .testimony()
+                    .observation()
                     .filter(each -> each.inventoryTerm() == round.status.version.term())
                     .orElse(null);
             if (answer != null) {
@@ -102,7 +102,7 @@ final class StatusRebuild {
 
     /** The LRMs of Proxmox VE and of earlier releases obey any status. A file from before the request may be an old one. */
     private boolean cannotAnswer(Round round, String node) {
-        return round.reports.of(node).testimony().isEmpty()
+        return round.reports.of(node).observation().isEmpty()
                 && round.reports.silenceOf(node) < waitedMillis() - HaTimes.ROUND;
     }
 
@@ -153,7 +153,7 @@ final class StatusRebuild {
     }
 
     private void restore(Round round, String sid, ServiceEntry entry, @Nullable String host, Set<String> answered) {
-        if (host == null && entry.custody == Custody.PROBING) {
+        if (host == null && entry.runState == RunState.PROBING) {
             // The answers to the old probe may have come back as well.
             entry.uid = Round.newUid(env);
             return;
@@ -164,20 +164,20 @@ final class StatusRebuild {
         // A guest may have arrived by live migration after its node had answered.
         boolean mayRun = host != null
                 || (answered.contains(node) ? ServiceIds.migratesLive(sid) : mayRunUnguarded(round, entry, node));
-        entry.custody = mayRun ? Custody.UNKNOWN : Custody.STOPPED;
+        entry.runState = mayRun ? RunState.UNKNOWN : RunState.STOPPED;
         entry.failedNodes = List.of();
         entry.maintenanceNode = null;
         round.renewToken(sid, entry);
         round.changeOn(
                 sid,
                 entry,
-                host == null && entry.state == ServiceState.ERROR ? ServiceState.ERROR : round.onward(sid),
+                host == null && entry.state == ServiceState.ERROR ? ServiceState.ERROR : round.nextSteadyState(sid),
                 node);
     }
 
     /** The silence of a node proves the end only of what its watchdog or its lease has covered. */
     private boolean mayRunUnguarded(Round round, ServiceEntry entry, String node) {
-        return entry.custody == Custody.UNKNOWN
+        return entry.runState == RunState.UNKNOWN
                 || round.reports.of(node).guard() == null
                 || cannotAnswer(round, node)
                 || !env.view().members().containsKey(node);

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.placement.NodeSelector;
-import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 
 /**
@@ -22,14 +22,14 @@ final class UnitAdoption {
     /** Places the units for which all answers are there, and returns the nodes whose answers are missing. */
     static SortedSet<String> adopt(Round round, Predicate<String> isConfirmedOff) {
         SortedSet<String> missing = new TreeSet<>();
-        if (round.status.services.values().stream().noneMatch(entry -> entry.custody == Custody.PROBING)) {
+        if (round.status.services.values().stream().noneMatch(entry -> entry.runState == RunState.PROBING)) {
             return missing;
         }
         List<String> asked = round.env.view().members().keySet().stream()
                 .filter(isConfirmedOff.negate())
                 .toList();
         round.status.services.forEach((sid, entry) -> {
-            if (entry.custody == Custody.PROBING) {
+            if (entry.runState == RunState.PROBING) {
                 List<String> silent = round.env.view().members().keySet().stream()
                         .filter(node -> asked.contains(node) || mayStartAtBoot(round, sid, node))
                         .filter(node -> answer(round, node, entry).isEmpty())
@@ -75,7 +75,7 @@ final class UnitAdoption {
             round.log.warn("service '" + sid + "' runs on " + String.join(", ", runningOn)
                     + "; it is stopped on all but " + node.get());
         }
-        entry.custody = runningOn.isEmpty() ? Custody.STOPPED : Custody.UNKNOWN;
-        round.changeOn(sid, entry, round.onward(sid), node.get());
+        entry.runState = runningOn.isEmpty() ? RunState.STOPPED : RunState.UNKNOWN;
+        round.changeOn(sid, entry, round.nextSteadyState(sid), node.get());
     }
 }

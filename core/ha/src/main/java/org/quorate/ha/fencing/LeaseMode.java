@@ -26,7 +26,7 @@ import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.LeaseObstacle;
 import org.quorate.ha.status.LeaseReport;
 import org.quorate.ha.status.LrmStatus;
-import org.quorate.ha.status.Testimony;
+import org.quorate.ha.status.NodeObservation;
 
 /** What one daemon knows about leases: whether the cluster uses them, and what the guard of its node has last said. */
 public final class LeaseMode {
@@ -50,7 +50,7 @@ public final class LeaseMode {
     private final HaEnvironment env;
     private final Map<String, Report> reports = new HashMap<>();
     private final Map<String, Extension> extensions = new HashMap<>();
-    private final ExpiryTestimonies testimonies = new ExpiryTestimonies();
+    private final FileExpiryProof fileExpiryProof = new FileExpiryProof();
 
     /** For each node whose guard does not answer, the time of the last read of its report before that was noticed. */
     private final Map<String, Long> unheardSince = new HashMap<>();
@@ -227,7 +227,7 @@ public final class LeaseMode {
 
     /** Notes that this daemon is about to write a version that has not existed before. */
     public void noteWriting(StatusVersion version) {
-        guard().ifPresent(own -> testimonies.noteWriting(version, own.now()));
+        guard().ifPresent(own -> fileExpiryProof.noteWriting(version, own.now()));
     }
 
     /** Asks the guard for its status, and exchanges the newest version with it. */
@@ -281,8 +281,8 @@ public final class LeaseMode {
     }
 
     /** Returns whether the node has a manager that knows of versions. */
-    boolean testifies(String node) {
-        return reportOf(node).testimony().isPresent();
+    boolean reportsVersions(String node) {
+        return reportOf(node).observation().isPresent();
     }
 
     /** Returns why no node of the cluster may use a lease. */
@@ -325,13 +325,13 @@ public final class LeaseMode {
     }
 
     /** Returns whether {@link #newest} includes what the node's guard knows. */
-    public boolean isInforming(String node) {
+    public boolean isVersionKnown(String node) {
         return isAmong(node, own -> own.peers().informing());
     }
 
     /** Returns whether that holds for all other nodes in the ring. */
-    public boolean areAllPresentInforming() {
-        return presentPeers().allMatch(this::isInforming);
+    public boolean areAllPresentVersionsKnown() {
+        return presentPeers().allMatch(this::isVersionKnown);
     }
 
     /** Returns the other nodes in the ring whose guards do not answer this node's. */
@@ -406,8 +406,8 @@ public final class LeaseMode {
 
         long now = guard.now();
         return Roster.ofVotes(votes)
-                .filter(counted ->
-                        testimonies.proveExpiry(id.getAsInt(), counted, testimoniesSince(Long.MIN_VALUE), after, now))
+                .filter(counted -> fileExpiryProof.proveExpiry(
+                        id.getAsInt(), counted, observationsSince(Long.MIN_VALUE), after, now))
                 .isPresent();
     }
 
@@ -421,18 +421,19 @@ public final class LeaseMode {
         int id = idOf(node).orElse(0);
         return Roster.ofVotes(votes)
                 .filter(counted ->
-                        ExpiryTestimonies.showExpiry(id, counted, testimoniesSince(since), LONG_EXPIRY_MILLIS))
+                        FileExpiryProof.showExpiry(id, counted, observationsSince(since), LONG_EXPIRY_MILLIS))
                 .isPresent();
     }
 
-    /** Returns the testimonies that were written since this time, by the ids of their writers. */
-    private Map<Integer, Testimony> testimoniesSince(long millis) {
-        Map<Integer, Testimony> byVoter = new HashMap<>();
+    /** Returns the observations that were written since this time, by the ids of their writers. */
+    private Map<Integer, NodeObservation> observationsSince(long millis) {
+        Map<Integer, NodeObservation> byVoter = new HashMap<>();
         for (String voter : reports.keySet()) {
             reportOf(voter)
-                    .testimony()
+                    .observation()
                     .filter(_ -> hasReportedSince(voter, millis))
-                    .ifPresent(testimony -> leaseOf(voter).ifPresent(lease -> byVoter.put(lease.nodeId(), testimony)));
+                    .ifPresent(
+                            observation -> leaseOf(voter).ifPresent(lease -> byVoter.put(lease.nodeId(), observation)));
         }
         return byVoter;
     }

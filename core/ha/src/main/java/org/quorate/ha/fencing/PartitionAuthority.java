@@ -33,7 +33,7 @@ public final class PartitionAuthority {
 
     private final HaEnvironment env;
     private final LeaseMode leases;
-    private final Confirmations confirmations;
+    private final OffConfirmations confirmations;
     private long quorateAtMillis = Long.MIN_VALUE;
 
     /** When the last gap ended. The locks and leases that another partition had then last for {@link HaTimes#RESET_BOUND} at most. */
@@ -67,7 +67,7 @@ public final class PartitionAuthority {
     public PartitionAuthority(HaEnvironment env, LeaseMode leases) {
         this.env = env;
         this.leases = leases;
-        confirmations = new Confirmations(env, leases);
+        confirmations = new OffConfirmations(env, leases);
     }
 
     /**
@@ -182,7 +182,7 @@ public final class PartitionAuthority {
     public boolean hasHeardOthers() {
         return firstQuorateMillis <= env.clock().monotonicMillis() - NEWS_MILLIS
                 || env.view().members().keySet().stream()
-                        .allMatch(node -> node.equals(env.node()) || leases.isInforming(node));
+                        .allMatch(node -> node.equals(env.node()) || leases.isVersionKnown(node));
     }
 
     /** Notes that this round has read a binding status. */
@@ -221,7 +221,7 @@ public final class PartitionAuthority {
     private boolean mayHaveForgotten() {
         if (!leases.hasHeartbeats()
                 || leases.remembersVersions()
-                || absent().stream().allMatch(leases::isInforming)) {
+                || absent().stream().allMatch(leases::isVersionKnown)) {
             return false;
         }
         long outlasted = gapEndMillis + HaTimes.RESET_BOUND;
@@ -266,7 +266,7 @@ public final class PartitionAuthority {
                 || (now - gapEndMillis >= HaTimes.RESET_BOUND
                         && absent().stream().noneMatch(leases::mayBeHolder));
         return !isGap(now)
-                && ((hasWaited && !couldKeepLeases(node -> !leases.isInforming(node))) || areOthersOffSinceGap());
+                && ((hasWaited && !couldKeepLeases(node -> !leases.isVersionKnown(node))) || areOthersOffSinceGap());
     }
 
     private boolean areOthersOffSinceGap() {

@@ -32,7 +32,7 @@ public final class RoundScheduler {
     private static final long PRELUDE_MILLIS = 2_000;
 
     /** Without heartbeats, only the LRMs' next writes prove that a lease has ended, so the rounds around that moment are this short. */
-    private static final long TESTIMONY_ROUND_MILLIS = 500;
+    private static final long OBSERVATION_ROUND_MILLIS = 500;
 
     private final HaEnvironment env;
     private final LeaseMode leases;
@@ -40,9 +40,9 @@ public final class RoundScheduler {
     private final long hurriedRoundMillis;
     private Set<Integer> heard = Set.of();
     private Set<Integer> renewing = Set.of();
-    private long hurriedUntil;
+    private long shortRoundsUntil;
     private long evictionExpectedUntil;
-    private long testimoniesExpectedUntil;
+    private long observationsExpectedUntil;
     private long roundBeganAt;
     private long servicePollMillis = Long.MAX_VALUE;
     private long answerExpectedUntil;
@@ -60,9 +60,9 @@ public final class RoundScheduler {
     }
 
     /** Keeps the rounds short for a while, because something has changed that others will answer. */
-    public void hurry() {
+    public void shortenRounds() {
         if (leases.isOn()) {
-            hurriedUntil = Math.max(hurriedUntil, env.clock().monotonicMillis() + HaTimes.ROUND);
+            shortRoundsUntil = Math.max(shortRoundsUntil, env.clock().monotonicMillis() + HaTimes.ROUND);
         }
     }
 
@@ -97,7 +97,7 @@ public final class RoundScheduler {
         if (!leases.isOn()) {
             return Long.MAX_VALUE;
         }
-        return env.clock().monotonicMillis() < hurriedUntil ? HURRIED_POLL_MILLIS : CALM_POLL_MILLIS;
+        return env.clock().monotonicMillis() < shortRoundsUntil ? HURRIED_POLL_MILLIS : CALM_POLL_MILLIS;
     }
 
     /** Asks the guard, and returns whether a round is due before its time. */
@@ -114,7 +114,7 @@ public final class RoundScheduler {
             // Only a node that falls silent has a lease that must run out first.
             boolean isLoss =
                     !guard.heard().containsAll(heard) || !guard.renewing().containsAll(renewing);
-            hurriedUntil = Math.max(hurriedUntil, now + (isLoss ? lossMillis(guard) : 0) + AFTERMATH_MILLIS);
+            shortRoundsUntil = Math.max(shortRoundsUntil, now + (isLoss ? lossMillis(guard) : 0) + AFTERMATH_MILLIS);
             if (!guard.heard().containsAll(heard)) {
                 evictionExpectedUntil = now + leases.stallMillis();
             }
@@ -123,20 +123,20 @@ public final class RoundScheduler {
         }
         if (now < evictionExpectedUntil && dependsOnFiles()) {
             // A large ring evicts the silent node long after its lease has ended.
-            hurry();
+            shortenRounds();
         }
         if (authority.needsReportsWithin(PRELUDE_MILLIS) && dependsOnFiles()) {
             // The master writes no new version during that wait, so the proof of an expiry can only begin after it.
-            testimoniesExpectedUntil = now + HaTimes.IDLE_ROUND;
+            observationsExpectedUntil = now + HaTimes.IDLE_ROUND;
         }
-        if (now < testimoniesExpectedUntil
+        if (now < observationsExpectedUntil
                 || env.view().members().keySet().stream().anyMatch(this::isLosingLease)) {
-            hurry();
-            if (dependsOnFiles() && now - roundBeganAt >= TESTIMONY_ROUND_MILLIS) {
+            shortenRounds();
+            if (dependsOnFiles() && now - roundBeganAt >= OBSERVATION_ROUND_MILLIS) {
                 return true;
             }
         }
-        return now < hurriedUntil && hasRested();
+        return now < shortRoundsUntil && hasShortRoundPassed();
     }
 
     /** Returns whether no guard answers, or that of a node in the ring does not. */
@@ -145,7 +145,7 @@ public final class RoundScheduler {
     }
 
     private long lossMillis(GuardStatus guard) {
-        return leases.options().isPatient()
+        return leases.options().hasProxmoxTiming()
                 ? EVICTION_MILLIS
                 : Math.min(guard.leaseMillis(), leases.options().failoverSeconds() * 1000L + EVICTION_MILLIS);
     }
@@ -156,7 +156,7 @@ public final class RoundScheduler {
     }
 
     /** Returns whether the last round began at least a short round ago. */
-    public boolean hasRested() {
+    public boolean hasShortRoundPassed() {
         return env.clock().monotonicMillis() - roundBeganAt >= hurriedRoundMillis;
     }
 }

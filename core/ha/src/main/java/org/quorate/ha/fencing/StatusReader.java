@@ -58,6 +58,6 @@ public final class StatusReader {
     }
 
     private boolean isWrittenByThisRelease(ManagerStatus status) {
-        return status.masterNode != null && leases.testifies(status.masterNode);
+        return status.masterNode != null && leases.reportsVersions(status.masterNode);
     }
 }

@@ -9,7 +9,6 @@ import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.Locks;
 import org.quorate.ha.spi.VoteStatus;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.GuardState;
@@ -19,6 +18,7 @@ import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 
 /**
@@ -121,10 +121,10 @@ public final class TakeoverJudge {
             return Optional.of(FenceWait.LEASE);
         }
         if (services.entrySet().stream()
-                .allMatch(each -> isStopped(each.getKey(), each.getValue().custody, status, lock))) {
+                .allMatch(each -> isStopped(each.getKey(), each.getValue().runState, status, lock))) {
             return Optional.empty();
         }
-        boolean hasUnknown = services.values().stream().anyMatch(entry -> entry.custody == Custody.UNKNOWN);
+        boolean hasUnknown = services.values().stream().anyMatch(entry -> entry.runState == RunState.UNKNOWN);
         if (guard != null && guard.state().isLeased()) {
             return leaseObstacle(node, guard, hasUnknown);
         }
@@ -163,9 +163,9 @@ public final class TakeoverJudge {
         return hasUnknown ? Optional.of(FenceWait.UNGUARDED) : Optional.empty();
     }
 
-    private static boolean isStopped(String sid, Custody custody, LrmStatus status, LockWatch.Sighting lock) {
-        if (custody != Custody.LRM) {
-            return custody == Custody.STOPPED;
+    private static boolean isStopped(String sid, RunState runState, LrmStatus status, LockWatch.Sighting lock) {
+        if (runState != RunState.LRM) {
+            return runState == RunState.STOPPED;
         }
         GuardReport guard = status.guard();
         if (guard != null) {

@@ -27,7 +27,7 @@ public record HaHistoryEntry(
 
     public static final int MAX_TEXT = 1000;
 
-    public static final String MULTIPLEXER = "mux";
+    public static final String GUARD = "mux";
 
     public static final String INFO = "info";
     public static final String WARNING = "warning";
@@ -35,7 +35,7 @@ public record HaHistoryEntry(
 
     public static final String WATCHDOG_ARMED = kindOf(HaEvent.Kind.WATCHDOG_ARMED);
     public static final String WATCHDOG_RELEASED = kindOf(HaEvent.Kind.WATCHDOG_RELEASED);
-    /** The multiplexer has decided to let the device expire. */
+    /** The guard has decided to let the device expire. */
     public static final String FEEDING_STOPPED = "feeding-stopped";
 
     /** The guard has lost its lease, has contained the services, or lets them run again. */

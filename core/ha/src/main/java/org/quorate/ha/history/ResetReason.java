@@ -39,18 +39,17 @@ public record ResetReason(boolean isReset, String text) {
                     "The watchdog reset this node. "
                             + lostLock.orElse(
                                     "The LRM had recorded no lost lock, so a manager may have hung, crashed or been killed.")
-                            + ' ' + quote("the multiplexer", stopped.get()));
+                            + ' ' + quote("the guard", stopped.get()));
         }
-        // Proxmox's multiplexer records nothing. If Quorate's ran, its silence makes a reset less likely.
-        boolean multiplexerRecords =
-                entries.stream().anyMatch(entry -> entry.source().equals(HaHistoryEntry.MULTIPLEXER));
-        if (lostLock.isPresent() && !multiplexerRecords) {
+        // Proxmox's watchdog-mux records nothing. If Quorate's ran, its silence makes a reset less likely.
+        boolean guardRecords = entries.stream().anyMatch(entry -> entry.source().equals(HaHistoryEntry.GUARD));
+        if (lostLock.isPresent() && !guardRecords) {
             return new ResetReason(true, "The watchdog probably reset this node. " + lostLock.get());
         }
         return new ResetReason(
                 false,
                 "This node went down while its watchdog was armed, and no expiry was recorded. A power loss, a kernel crash, and a reset"
-                        + " after the multiplexer or the disk had stopped working cannot be told apart."
+                        + " after the guard or the disk had stopped working cannot be told apart."
                         + lostLock.map(sentence -> ' ' + sentence).orElse(""));
     }
 

@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * What a verified containment has left, and what must stay so until it ends.
  *
- * @param paused the ids of the services that may have frozen processes; nothing may be left of the others
+ * @param paused the ids of the services that may have paused processes; nothing may be left of the others
  */
 public record ContainedServices(List<GuardedService> services, Set<String> paused) {
     /**

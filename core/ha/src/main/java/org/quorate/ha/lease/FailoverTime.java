@@ -50,7 +50,7 @@ public record FailoverTime(
     }
 
     private boolean awaitsDevice() {
-        return deviceMillis > 0 && !LeaseTimes.isPatient(setSeconds);
+        return deviceMillis > 0 && !LeaseTimes.hasProxmoxTiming(setSeconds);
     }
 
     /** Returns the time within which the services are started elsewhere. */
@@ -82,7 +82,7 @@ public record FailoverTime(
      * Returns the keys of the section {@code totem} with tolerant timeouts that meet the setting, also after more nodes have joined. The
      * key {@code consensus} must be absent, so that it follows this token timeout and any later one.
      */
-    public SortedMap<String, Long> cure() {
+    public SortedMap<String, Long> recommendedTimeouts() {
         // The consensus timeout is six fifths of the token timeout, and the hold is another fifth.
         long longest = awaitsDevice()
                 ? deviceAllowanceMillis() * 5 / 11
@@ -110,7 +110,7 @@ public record FailoverTime(
 
     /** Returns a sentence that gives the cure. */
     public String advice() {
-        return cure().entrySet().stream()
+        return recommendedTimeouts().entrySet().stream()
                 .map(key -> "'" + key.getKey() + ": " + key.getValue() + "'")
                 .collect(
                         Collectors.joining(

@@ -21,7 +21,7 @@ public final class Guard {
     /** How long the guard asks for a lease without being given services. */
     private static final long ACQUIRE_MILLIS = 8_000;
 
-    /** With the longest timeout, the device is fed as often as Proxmox's multiplexer feeds it. */
+    /** With the longest timeout, the device is fed as often as Proxmox's watchdog-mux feeds it. */
     private static final long SLOW_FEED_MILLIS = 1_000;
 
     /** The peers may be upgraded at the same moment, so a new process keeps the longer lease for this long. */
@@ -38,10 +38,10 @@ public final class Guard {
         /** Kills the manager, so that it starts nothing any more, and contains the services. It ends with {@link #workDone}. */
         void contain(List<GuardedService> services);
 
-        /** Kills services that are frozen. It ends with {@link #workDone}. */
+        /** Kills services that are paused. It ends with {@link #workDone}. */
         void kill(List<GuardedService> services);
 
-        void thaw(List<GuardedService> services);
+        void resume(List<GuardedService> services);
 
         /** Calls {@link #servicesRun} later if all of these services run. A host that cannot show that does nothing. */
         default void inspect(List<GuardedService> services) {}
@@ -109,7 +109,7 @@ public final class Guard {
     public void inherit(GuardHandover handover, long now) {
         phase = handover.phase();
         services = handover.services();
-        paused = phase == Phase.CONTAINED ? idsOf(frozen()) : Set.of();
+        paused = phase == Phase.CONTAINED ? idsOf(pausable()) : Set.of();
         upgradingUntil = now + AFTER_HANDOVER_MILLIS;
         GuardHandover.Addendum addendum = handover.addendum();
         if (addendum != null) {
@@ -193,23 +193,23 @@ public final class Guard {
     /**
      * Reports that the oldest unfinished {@link Host#contain} or {@link Host#kill} is verified.
      *
-     * @param leftFrozen the ids of those of its services that a thaw would continue
+     * @param leftPaused the ids of those of its services that a resumption would continue
      */
-    public void workDone(Set<String> leftFrozen) {
+    public void workDone(Set<String> leftPaused) {
         if (--unfinishedOrders > 0) {
             return;
         }
         dying = Set.of();
         if (phase == Phase.CONTAINING) {
             phase = Phase.CONTAINED;
-            paused = Set.copyOf(leftFrozen);
+            paused = Set.copyOf(leftPaused);
             hasStoppedFeeding = false;
             host.report(Event.CONTAINED, "The services are contained, so the node needs no reset.");
         }
     }
 
     /** Returns the ids of the services that must not start on this node now. */
-    public Set<String> barred() {
+    public Set<String> blockedServices() {
         return phase == Phase.CONTAINING || phase == Phase.CONTAINED ? idsOf(services) : Set.of();
     }
 
@@ -257,9 +257,9 @@ public final class Guard {
         managers.noteServicesRun(now);
     }
 
-    private List<GuardedService> frozen() {
+    private List<GuardedService> pausable() {
         return services.stream()
-                .filter(service -> service.onIsolation().mayFreeze())
+                .filter(service -> service.onIsolation().mayPause())
                 .toList();
     }
 
@@ -297,7 +297,7 @@ public final class Guard {
         return phase == Phase.CONTAINED && mayResume && heldSince <= now;
     }
 
-    /** A thaw shortly before a surrender would interrupt the paused services twice, so it waits until the manager is back. */
+    /** A resumption shortly before a surrender would interrupt the paused services twice, so it waits until the manager is back. */
     private void resumeOrSurrender(long now) {
         if (paused.isEmpty() || !managers.isSurrenderPending(paused, heldSince, now)) {
             resume();
@@ -308,7 +308,7 @@ public final class Guard {
     }
 
     private void resume() {
-        thaw();
+        endContainment();
         phase = Phase.RUNNING;
     }
 
@@ -468,7 +468,7 @@ public final class Guard {
         return true;
     }
 
-    /** Returns false if the caller must ask again, because frozen services that may not continue have to be killed first. */
+    /** Returns false if the caller must ask again, because paused services that may not continue have to be killed first. */
     private boolean enter(Phase next, List<GuardedService> allowed) {
         if (unfinishedOrders > 0) {
             return false;
@@ -477,7 +477,7 @@ public final class Guard {
             Map<String, Long> tokens = new HashMap<>();
             allowed.stream().filter(GuardedService::mayContinue).forEach(each -> tokens.put(each.sid(), each.token()));
             mayResume = false;
-            List<GuardedService> stale = frozen().stream()
+            List<GuardedService> stale = pausable().stream()
                     .filter(each -> !Long.valueOf(each.token()).equals(tokens.get(each.sid())))
                     .toList();
             if (!stale.isEmpty()) {
@@ -490,7 +490,7 @@ public final class Guard {
                 host.kill(stale.stream().map(GuardedService::toBeKilled).toList());
                 return false;
             }
-            thaw();
+            endContainment();
         }
         if (next == Phase.IDLE && phase != next) {
             // The machine may be about to power off, and the peers are to learn of the end of the lease before.
@@ -502,10 +502,10 @@ public final class Guard {
         return true;
     }
 
-    private void thaw() {
+    private void endContainment() {
         mayResume = false;
         returned.clear();
-        host.thaw(frozen());
+        host.resume(pausable());
         host.report(Event.RESUMED, "The containment has ended.");
     }
 
@@ -553,7 +553,7 @@ public final class Guard {
         mayResume = false;
         if (phase == Phase.RUNNING) {
             services = services.stream()
-                    .map(each -> each.onIsolation().mayFreeze() ? each.toBeKilled() : each)
+                    .map(each -> each.onIsolation().mayPause() ? each.toBeKilled() : each)
                     .toList();
             contain(leaseUntil(), "The guard was asked to stop while it had services, so it kills them.");
         }
@@ -568,7 +568,7 @@ public final class Guard {
         checkLease(now);
         upgradingUntil = Long.MAX_VALUE;
         if (canResume(now)) {
-            // The successor would not know that it may thaw the services.
+            // The successor would not know that it may resume the services.
             resume();
         }
         boolean isReady = phase != Phase.RUNNING

@@ -21,7 +21,7 @@ public sealed interface GuardRequest {
      */
     record Progress(boolean maySurrender, List<String> expected, List<Integer> awaited) implements GuardRequest {}
 
-    /** Kills the frozen services, and ends the guarding. It is refused if the guard has thawed them meanwhile. */
+    /** Kills the paused services, and ends the guarding. It is refused if the guard has resumed them meanwhile. */
     record Discard() implements GuardRequest {}
 
     /**
@@ -39,7 +39,7 @@ public sealed interface GuardRequest {
 
     /**
      * Makes the guard keep its lease, and contain these services if it cannot. It is refused unless the lease has been held without
-     * interruption since the given time. Frozen services are thawed or killed.
+     * interruption since the given time. Paused services are resumed or killed.
      *
      * @param since a time before the LRM made sure that nobody has asked to fence the node
      */
@@ -48,6 +48,6 @@ public sealed interface GuardRequest {
     /** Replaces the services of a guard in the phase {@code RUNNING}. */
     record Update(List<GuardedService> services) implements GuardRequest {}
 
-    /** Ends the guarding. Services that run go on, and frozen ones are thawed or killed. */
+    /** Ends the guarding. Services that run go on, and paused ones are resumed or killed. */
     record Release(List<GuardedService> services) implements GuardRequest {}
 }

@@ -61,11 +61,11 @@ public record GuardStatus(
         RUNNING,
         /** The lease is running out, and the node is reset unless the containment is verified in time. */
         CONTAINING,
-        /** The services are frozen or killed, and stay so until it is certain that nobody has taken them over. */
+        /** The services are paused or killed, and stay so until it is certain that nobody has taken them over. */
         CONTAINED
     }
 
-    /** Returns whether the services are frozen or killed, or are about to be. */
+    /** Returns whether the services are paused or killed, or are about to be. */
     public boolean isContained() {
         return phase == Phase.CONTAINING || phase == Phase.CONTAINED;
     }

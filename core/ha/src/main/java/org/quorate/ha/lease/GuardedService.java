@@ -7,7 +7,7 @@ import org.quorate.ha.OnIsolation;
  *
  * @param token its fencing token, which differs if it has been started anywhere since
  * @param depth the length of its longest chain of prerequisites; services with a greater depth are stopped first
- * @param mayContinue whether the master has given it to this node to run, so that a frozen instance with this token may be thawed
+ * @param mayContinue whether the master has given it to this node to run, so that a paused instance with this token may be resumed
  */
 public record GuardedService(String sid, long token, OnIsolation onIsolation, int depth, boolean mayContinue) {
     GuardedService toBeKilled() {

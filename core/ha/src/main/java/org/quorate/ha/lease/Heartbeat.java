@@ -22,7 +22,7 @@ public sealed interface Heartbeat {
      * Asks for a lease, and for the leases that have expired.
      *
      * @param until the sender relies on no lease beyond this time, whatever it has asked for before; it may be in the past
-     * @param isRenewal whether the sender runs services under its lease, or is free to thaw them
+     * @param isRenewal whether the sender runs services under its lease, or is free to resume them
      * @param heard the stamp of the receiver's last reply
      * @param newest the newest version of manager_status that the sender has heard of, so that no guard grants a lease without knowing it
      */

@@ -32,18 +32,18 @@ public final class LeaseTimes {
 
     private LeaseTimes() {}
 
-    public static boolean isPatient(int failoverSeconds) {
+    public static boolean hasProxmoxTiming(int failoverSeconds) {
         return failoverSeconds > MAX_FAILOVER_SECONDS;
     }
 
     /** Returns how long the nodes that are still missing after an outage of the whole network get to return. */
     public static long rejoinGrace(int failoverSeconds) {
-        return isPatient(failoverSeconds) ? 2 * HaTimes.ROUND : failoverSeconds * 1000L;
+        return hasProxmoxTiming(failoverSeconds) ? 2 * HaTimes.ROUND : failoverSeconds * 1000L;
     }
 
     /** Returns after what silence a peer no longer counts as renewing its lease. */
     static long renewalGap(int failoverSeconds) {
-        return isPatient(failoverSeconds) ? 3 * FRESHNESS : tolerance(failoverSeconds);
+        return hasProxmoxTiming(failoverSeconds) ? 3 * FRESHNESS : tolerance(failoverSeconds);
     }
 
     /** Returns the length of a lease that rests on the file system, which stalls whenever the ring loses a node. */
@@ -58,7 +58,7 @@ public final class LeaseTimes {
 
     /** Returns for how long a node can be cut off before it contains its services. */
     public static long tolerance(int failoverSeconds) {
-        return isPatient(failoverSeconds) ? HaTimes.CLIENT_TIMEOUT : failoverSeconds * 300L;
+        return hasProxmoxTiming(failoverSeconds) ? HaTimes.CLIENT_TIMEOUT : failoverSeconds * 300L;
     }
 
     /** Returns the length of a lease. A device that cannot take a short timeout makes it longer. */

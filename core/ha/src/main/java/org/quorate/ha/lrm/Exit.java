@@ -6,7 +6,7 @@ sealed interface Exit {
     record Running() implements Exit {}
 
     /**
-     * The LRM waits until its services are stopped, frozen or moved.
+     * The LRM waits until its services are stopped, moved or in the state {@code freeze}.
      *
      * @param isRestart whether only the manager ends, while the node stays up
      * @param sinceMillis when the LRM was asked to end

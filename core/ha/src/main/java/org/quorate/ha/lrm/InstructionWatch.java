@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.ha.HaException;
 import org.quorate.ha.spi.HaEnvironment;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.store.FileWatch;
 import org.quorate.ha.store.PveStore;
 
@@ -44,7 +44,7 @@ final class InstructionWatch {
         all.add(status.requestsFencingOf(node) + " " + status.isMaintenanceRequested(node) + " " + status.disarm + " "
                 + status.isRebuilding);
         status.services.forEach((sid, entry) -> {
-            if (entry.node.equals(node) || node.equals(entry.target) || entry.custody == Custody.PROBING) {
+            if (entry.node.equals(node) || node.equals(entry.target) || entry.runState == RunState.PROBING) {
                 all.add(sid + " " + entry.state + " " + entry.node + " " + entry.token);
             }
             if (health.owesResult(sid, entry)) {

@@ -173,7 +173,7 @@ final class JobQueue {
     private boolean needsJob(String sid, ServiceEntry entry) {
         ServiceHealth service = health.of(sid).orElse(null);
         if (service != null && entry.state == ServiceState.STARTED) {
-            return !service.isPausing() && (service.wantsJob() || isOpen(entry.uid));
+            return !service.isInBackoff() && (service.wantsJob() || isOpen(entry.uid));
         }
         return isOpen(entry.uid) || entry.state == ServiceState.STOPPED;
     }
@@ -257,7 +257,7 @@ final class JobQueue {
         waiting.remove(slot.job.sid());
         // The operator may act on a service as soon as it is ignored or removed, before the master has dropped its
         // entry.
-        if (env.policy().sparesUnmanagedServices() && (resource == null || !resource.isManaged())) {
+        if (env.policy().skipsRemovedServices() && (resource == null || !resource.isManaged())) {
             return;
         }
         begun.put(slot.job.sid(), slot);
@@ -294,7 +294,7 @@ final class JobQueue {
         // still runs, because one query of its state has failed.
         boolean mayRepeat = exitCode == JobResult.NOT_EXECUTED
                 && !job.state().isMove()
-                && env.policy().outlastsErrors();
+                && env.policy().retriesFailedReads();
         if (mayRepeat && repeatsQuery(sid)) {
             return;
         }

@@ -16,14 +16,14 @@ final class LeaseProtection {
     private final HaEnvironment env;
     private final PartitionAuthority authority;
     private final LocalServices services;
-    private final LeaseHold lease;
+    private final GuardClient lease;
     private final StatusPublisher publisher;
 
     LeaseProtection(
             HaEnvironment env,
             PartitionAuthority authority,
             LocalServices services,
-            LeaseHold lease,
+            GuardClient lease,
             StatusPublisher publisher) {
         this.env = env;
         this.authority = authority;
@@ -45,7 +45,7 @@ final class LeaseProtection {
             lease.readSkippedReports();
         }
         if (!lease.isWanted()) {
-            bridge();
+            keepLeaseUntilLocked();
             return false;
         }
         require(env.view().isQuorate(), "the node has no quorum");
@@ -66,7 +66,7 @@ final class LeaseProtection {
         if (!publisher.published().isLeased()) {
             report("The services of " + env.node() + " are protected by a lease.");
         }
-        publisher.intend(lease.promise());
+        publisher.intend(lease.leasedState());
         if (!publisher.isPublished()) {
             ManagerStatus _ = publisher.barrier();
         }
@@ -81,7 +81,7 @@ final class LeaseProtection {
      * Another barrier would prove nothing more.
      */
     private boolean continuesUnchanged() {
-        if (lease.promise() != GuardState.LEASED
+        if (lease.leasedState() != GuardState.LEASED
                 || !publisher.hasLastWritten(GuardState.LEASED)
                 || !lease.hasReportedProgress()) {
             return false;
@@ -91,7 +91,7 @@ final class LeaseProtection {
     }
 
     /** The change to a lock can take a while, and the services depend on the lease until then. */
-    private void bridge() {
+    private void keepLeaseUntilLocked() {
         if (lease.needsExtension() && env.view().isQuorate()) {
             extend();
         }
@@ -122,7 +122,7 @@ final class LeaseProtection {
         if (lease.protectsServices()) {
             StatusReader.Reading reading = publisher.writeAndRead();
             require(reading.isBinding() || lease.isRunning(), "manager_status is out of date");
-            // An outdated status must not thaw what the guard may have frozen just now.
+            // An outdated status must not resume what the guard may have paused just now.
             lease.release(reading.isBinding() ? reading.status() : new ManagerStatus());
             report("The services of " + env.node() + " are protected by a lock and the watchdog.");
         }
@@ -157,7 +157,7 @@ final class LeaseProtection {
         }
     }
 
-    /** Ends the lease without telling the master, and returns false if a service may run. Frozen services are killed. */
+    /** Ends the lease without telling the master, and returns false if a service may run. Paused services are killed. */
     boolean abandon() {
         if (!lease.protectsServices()) {
             return true;

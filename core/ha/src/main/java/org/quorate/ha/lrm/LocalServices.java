@@ -17,11 +17,11 @@ import org.quorate.ha.config.Resources;
 import org.quorate.ha.fencing.StatusReader;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.ResourceDriver;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.NodeObservation;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.StrayReport;
-import org.quorate.ha.status.Testimony;
 
 /** Finds out what runs on this node, and keeps units from running anywhere but where the master wants them. */
 final class LocalServices {
@@ -49,22 +49,22 @@ final class LocalServices {
         }
     }
 
-    /** Notes that the guard has frozen or killed the services. */
+    /** Notes that the guard has paused or killed the services. */
     void noteContainment() {
         queue.health().suspend();
     }
 
-    /** Returns the answers to the master's probes, as of the last {@link #confine}. */
+    /** Returns the answers to the master's probes, as of the last {@link #blockForeignServices}. */
     SortedMap<String, Boolean> probes() {
         return probes;
     }
 
-    /** Returns whether the service belonged elsewhere and did not run here at the last {@link #confine}, if that has succeeded. */
+    /** Returns whether the service belonged elsewhere and did not run here at the last {@link #blockForeignServices}, if that has succeeded. */
     boolean isKnownToBeAbsent(String sid) {
         return absent.contains(sid);
     }
 
-    /** Returns the services that belong elsewhere but run here, as of the last {@link #confine}. */
+    /** Returns the services that belong elsewhere but run here, as of the last {@link #blockForeignServices}. */
     StrayReport strays() {
         return strays;
     }
@@ -120,9 +120,9 @@ final class LocalServices {
         }
     }
 
-    /** Returns the testimony with the last inventory. */
-    Testimony testify(StatusVersion newest, SortedMap<Integer, Long> expired, boolean isSettled) {
-        return new Testimony(newest, expired, inventoryTerm, inventory, isSettled);
+    /** Returns the node's observation with the last inventory. */
+    NodeObservation observation(StatusVersion newest, SortedMap<Integer, Long> expired, boolean isSettled) {
+        return new NodeObservation(newest, expired, inventoryTerm, inventory, isSettled);
     }
 
     /**
@@ -131,7 +131,7 @@ final class LocalServices {
      * @return whether any resource is configured
      * @throws HaException if the configuration cannot be read or the driver fails
      */
-    boolean confine(ManagerStatus status) {
+    boolean blockForeignServices(ManagerStatus status) {
         inventoryTerm = 0;
         inventory = new TreeSet<>();
         probes = new TreeMap<>();
@@ -166,7 +166,7 @@ final class LocalServices {
     private boolean isForeign(Resource resource, ServiceEntry entry) {
         boolean arriving = env.node().equals(resource.home())
                 || (env.node().equals(entry.target) && !ServiceIds.isHostService(resource.sid()));
-        return entry.custody == Custody.PROBING || !(entry.node.equals(env.node()) || arriving);
+        return entry.runState == RunState.PROBING || !(entry.node.equals(env.node()) || arriving);
     }
 
     private void examine(SortedMap<String, ServiceEntry> foreign) {
@@ -174,12 +174,12 @@ final class LocalServices {
         SortedSet<String> found = new TreeSet<>();
         foreign.forEach((sid, entry) -> {
             boolean busy = queue.busyServices().contains(sid);
-            if (entry.custody == Custody.PROBING) {
+            if (entry.runState == RunState.PROBING) {
                 if (!busy) {
                     probes.put(entry.uid, running.contains(sid));
                 }
                 if (running.contains(sid) && driver.isDegraded(sid)) {
-                    queue.health().of(sid).ifPresent(ServiceHealth::noteRemains);
+                    queue.health().of(sid).ifPresent(ServiceHealth::notePartlyRunning);
                 }
             } else if (busy || running.contains(sid)) {
                 found.add(sid);

@@ -14,7 +14,7 @@ import org.quorate.ha.status.GuardState;
  * fence request. docs/operating/ha-fencing.md has the argument.
  */
 final class LockProtection {
-    /** A renewal that took longer is repeated, because Proxmox's multiplexer counts from the update and not from the renewal. */
+    /** A renewal that took longer is repeated, because Proxmox's watchdog-mux counts from the update and not from the renewal. */
     private static final long MAX_RENEWAL_MILLIS = 5000;
 
     private final HaEnvironment env;

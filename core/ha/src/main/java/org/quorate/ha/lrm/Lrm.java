@@ -12,13 +12,13 @@ import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.ResourceDriver;
 import org.quorate.ha.spi.Workers;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.LrmState;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceState;
 
 /**
@@ -38,7 +38,7 @@ public final class Lrm implements LrmDaemon {
     private final PartitionAuthority authority;
     private final RejoinGate gate;
     private final LeaseMode leases;
-    private final LeaseHold lease;
+    private final GuardClient lease;
     private final RoundScheduler scheduler;
     private final InstructionWatch instructions;
     private final ClusterShutdown clusterShutdown;
@@ -69,7 +69,7 @@ public final class Lrm implements LrmDaemon {
         services = new LocalServices(env, driver, queue, statuses);
         authority = new PartitionAuthority(env, leases);
         gate = new RejoinGate(env, authority, leases);
-        lease = new LeaseHold(env, leases, services, gate, statuses);
+        lease = new GuardClient(env, leases, services, gate, statuses);
         scheduler = new RoundScheduler(env, leases, authority, HURRIED_ROUND_MILLIS);
         instructions = new InstructionWatch(env, queue.health());
         clusterShutdown = new ClusterShutdown(env);
@@ -142,7 +142,7 @@ public final class Lrm implements LrmDaemon {
         advance(new Exit.Draining(plan, isRestart, env.clock().monotonicMillis()));
         if (plan.stopsServices()) {
             if (lease.isContained() && !protection.abandon()) {
-                log.warn("the guard has not killed the frozen services yet");
+                log.warn("the guard has not killed the paused services yet");
             }
             queue.forgetFailedStops();
             queueStops();
@@ -155,7 +155,7 @@ public final class Lrm implements LrmDaemon {
 
     private void queueStops() {
         status.servicesOn(node).forEach((sid, entry) -> {
-            if (entry.custody != Custody.PROBING) {
+            if (entry.runState != RunState.PROBING) {
                 queue.add(Job.stop(sid));
             }
         });
@@ -174,7 +174,7 @@ public final class Lrm implements LrmDaemon {
     private boolean isUrgent() {
         return queue.poll()
                 || scheduler.isRoundDue()
-                || (lease.needsExtension() && scheduler.hasRested())
+                || (lease.needsExtension() && scheduler.hasShortRoundPassed())
                 || instructions.hasNews();
     }
 
@@ -201,7 +201,7 @@ public final class Lrm implements LrmDaemon {
             scheduler.expectAnswer();
         }
         if (isDraining() || lease.isContained()) {
-            scheduler.hurry();
+            scheduler.shortenRounds();
         }
         return exit instanceof Exit.Running || isDraining()
                 ? env.restOfRound(start, state == LrmState.ACTIVE && !isDraining())
@@ -219,7 +219,7 @@ public final class Lrm implements LrmDaemon {
         }
         boolean current = read();
         instructions.noteHandled(reading.status());
-        confine(refreshed, current);
+        blockForeignServices(refreshed, current);
         if (!isDraining() && current && clusterShutdown.begins()) {
             drain(ExitPlan.OF_CLUSTER, false);
         }
@@ -315,7 +315,7 @@ public final class Lrm implements LrmDaemon {
                 && mode == LrmMode.MAINTENANCE
                 && activeServices() > 0
                 && hasNothingToMove()) {
-            log.notice("the remaining services cannot leave this node, freeze them");
+            log.notice("the remaining services cannot leave this node, so they become unmanaged (state freeze)");
             mode = LrmMode.RESTART;
         }
         return true;
@@ -345,7 +345,7 @@ public final class Lrm implements LrmDaemon {
         }
     }
 
-    private void confine(boolean refreshed, boolean hasStatus) {
+    private void blockForeignServices(boolean refreshed, boolean hasStatus) {
         needed = true;
         try {
             if (!refreshed || !env.view().isQuorate()) {
@@ -353,11 +353,11 @@ public final class Lrm implements LrmDaemon {
             }
             gate.notePresentNodes();
             if (hasStatus) {
-                needed = services.confine(status);
+                needed = services.blockForeignServices(status);
                 gate.update(status);
                 // Old files have old fencing tokens too, and they stay old if they win the next merge.
                 if (gate.isLeftWithOldFiles() && lease.isContained() && protection.abandon()) {
-                    log.notice("no frozen service continues, because another node may have run it meanwhile");
+                    log.notice("no paused service continues, because another node may have run it meanwhile");
                 }
             }
         } catch (HaException failure) {
@@ -394,7 +394,7 @@ public final class Lrm implements LrmDaemon {
     }
 
     private int activeServices() {
-        // While HA is disarmed, the master neither freezes services for a restart nor moves them away for maintenance.
+        // While HA is disarmed, the master sets no state freeze for a restart, and moves nothing for maintenance.
         if (status.disarm != null) {
             return countOwn(ServiceState::isMove);
         }
@@ -425,7 +425,7 @@ public final class Lrm implements LrmDaemon {
                 if (wanted && !fenceRequested && env.view().isQuorate() && protection.renew()) {
                     enter(LrmState.ACTIVE);
                     // The master may first have to read old results before it asks for the services to be checked.
-                    scheduler.hurry();
+                    scheduler.shortenRounds();
                 }
             }
             case ACTIVE, MAINTENANCE -> {
@@ -497,7 +497,7 @@ public final class Lrm implements LrmDaemon {
     /** Like the methods of the other states, this returns whether an LRM that is to end has dealt with its services. */
     private boolean workWaiting(boolean hasStatus) {
         // A service that went from the error state to disabled may still run.
-        queue.fill(status, entry -> entry.state == ServiceState.STOPPED && entry.custody == Custody.LRM);
+        queue.fill(status, entry -> entry.state == ServiceState.STOPPED && entry.runState == RunState.LRM);
         boolean keepsLease =
                 lease.protectsServices() && !stopsServices() && mode != LrmMode.DISARM && activeServices() > 0;
         // Stops need no lock, and a failed renewal may have left the watchdog open.
@@ -517,7 +517,7 @@ public final class Lrm implements LrmDaemon {
             }
             isDone = queue.run(
                     status, job -> stopsServices() && job.uid().isEmpty() && !lease.isContained(), () -> true);
-            // The tokens of frozen services cannot be checked any more.
+            // The tokens of paused services cannot be checked any more.
             if (!reading.isOutdated() && (!lease.isContained() || protection.abandon())) {
                 services.takeInventory(reading.status().version.term());
             }
@@ -563,7 +563,7 @@ public final class Lrm implements LrmDaemon {
 
     private boolean finishForExit() {
         if (mode == LrmMode.RESTART) {
-            // The master freezes no service that moves, so the LRM would wait forever if it did not finish the move.
+            // A moving service never gets the state freeze, so the LRM would wait forever unless it finished the move.
             status.servicesOn(node).forEach((sid, entry) -> {
                 if (entry.state.isMove() && !queue.results().containsKey(entry.uid)) {
                     queue.add(Job.of(sid, entry));

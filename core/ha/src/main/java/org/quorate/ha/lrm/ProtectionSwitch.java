@@ -19,7 +19,7 @@ import org.quorate.ha.status.ServiceState;
  */
 final class ProtectionSwitch {
     private final HaEnvironment env;
-    private final LeaseHold guard;
+    private final GuardClient guard;
     private final StatusPublisher publisher;
     private final LockProtection lock;
     private final LeaseProtection lease;
@@ -29,7 +29,7 @@ final class ProtectionSwitch {
             HaEnvironment env,
             PartitionAuthority authority,
             LocalServices services,
-            LeaseHold guard,
+            GuardClient guard,
             StatusPublisher publisher) {
         this.env = env;
         this.guard = guard;
@@ -117,7 +117,7 @@ final class ProtectionSwitch {
         boolean isCovered = guard.protectsServices()
                 ? guard.register(status)
                 : !publisher.intended().isLeased();
-        // A frozen service cannot be stopped, and the guard will kill or thaw it.
+        // A paused service cannot be stopped, and the guard will kill or resume it.
         return job -> !guard.isContained() && (job.uid().isEmpty() || (isCovered && permits(job, status)));
     }
 

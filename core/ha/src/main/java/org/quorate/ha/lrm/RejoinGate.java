@@ -17,8 +17,8 @@ import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.NodeObservation;
 import org.quorate.ha.status.StrayReport;
-import org.quorate.ha.status.Testimony;
 
 /**
  * Holds starts back while the files may have been rolled back. When a node that was confirmed off rejoins, its version of {@code /etc/pve}
@@ -42,7 +42,7 @@ final class RejoinGate {
         long leaseSince = Long.MAX_VALUE;
 
         /** The time on this node's guard since which no node of this partition has granted the peer a lease. */
-        long starvedSince = Long.MAX_VALUE;
+        long withoutGrantorSince = Long.MAX_VALUE;
 
         Peer(long sinceMillis, long lastCheck) {
             this.sinceMillis = sinceMillis;
@@ -117,7 +117,7 @@ final class RejoinGate {
         // With a QDevice, two sides can write versions without knowing of each other, so their order proves less.
         if (!status.version.isNone() && !leases.hasDevice()) {
             // Such a guard would have told of any newer status, even if its manager is down.
-            awaited.keySet().removeIf(leases::isInforming);
+            awaited.keySet().removeIf(leases::isVersionKnown);
             // A peer that has done its waiting goes by the same files, so a node without a manager need not hold this
             // one up.
             awaited.values()
@@ -156,8 +156,8 @@ final class RejoinGate {
     private boolean isSettledSince(String node, long millis) {
         return leases.hasReportedSince(node, millis)
                 && leases.reportOf(node)
-                        .testimony()
-                        .filter(Testimony::isSettled)
+                        .observation()
+                        .filter(NodeObservation::isSettled)
                         .isPresent();
     }
 
@@ -181,25 +181,25 @@ final class RejoinGate {
             return isSilent && !leases.isRenewing(node);
         }
         boolean isLost = peer.hadLease && guard.state() == GuardState.LEASED && !present.contains(node);
-        boolean isStarved = isStarved(node, peer);
+        boolean hasNoGrantor = hasNoGrantor(node, peer);
         return ((isSilent || isLost) && leases.hasExpired(node, guard.lease().votes(), peer.leaseSince))
                 || (isSilent
-                        && (isStarved
+                        && (hasNoGrantor
                                 || leases.hasLongExpired(node, guard.lease().votes())));
     }
 
     /** Nodes without a guard confirm no expiry, but grant no lease either. The caller knows that the partition is a majority. */
-    private boolean isStarved(String node, Peer peer) {
+    private boolean hasNoGrantor(String node, Peer peer) {
         GuardStatus own = leases.guard().orElse(null);
         if (own == null
                 || present.contains(node)
                 || leases.isRenewing(node)
                 || present.stream().anyMatch(leases::hasGuard)) {
-            peer.starvedSince = Long.MAX_VALUE;
+            peer.withoutGrantorSince = Long.MAX_VALUE;
             return false;
         }
-        peer.starvedSince = Math.min(peer.starvedSince, own.now());
-        return own.now() - peer.starvedSince > LeaseTimes.withDrift(LeaseTimes.MAX_LEASE);
+        peer.withoutGrantorSince = Math.min(peer.withoutGrantorSince, own.now());
+        return own.now() - peer.withoutGrantorSince > LeaseTimes.withDrift(LeaseTimes.MAX_LEASE);
     }
 
     private void watch(String node) {

@@ -37,7 +37,7 @@ final class ReportSelection {
 
     /** Returns the nodes whose reports this round can skip. A node is read until it has written once since the cluster became calm. */
     Set<String> skippable() {
-        if (!isCalm()) {
+        if (!isSteadyState()) {
             calmSince = Long.MAX_VALUE;
             return Set.of();
         }
@@ -47,11 +47,11 @@ final class ReportSelection {
                 .collect(Collectors.toSet());
     }
 
-    private boolean isCalm() {
+    private boolean isSteadyState() {
         return leases.isOn()
                 && gate.isSettled()
                 && !env.view().members().containsValue(false)
-                && leases.areAllPresentInforming()
+                && leases.areAllPresentVersionsKnown()
                 && hasMasterWithLeases();
     }
 

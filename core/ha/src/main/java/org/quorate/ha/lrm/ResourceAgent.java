@@ -58,7 +58,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
             return JobResult.WRONG_NODE;
         }
         return switch (job.state()) {
-            case STARTED -> isUp(sid) ? supervise(resource, context) : revive(resource, context);
+            case STARTED -> isUp(sid) ? supervise(resource, context) : handleNotRunning(resource, context);
             case REQUEST_STOP, STOPPED -> stopInOrder(sid, job.timeout(), context);
             case MIGRATE, RELOCATE, REQUEST_START_BALANCE -> move(job, context);
             default -> {
@@ -149,7 +149,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
     }
 
     /** Deals with a service that does not run. An exit is counted before a later job starts the service again. */
-    private int revive(Resource resource, JobContext context) {
+    private int handleNotRunning(Resource resource, JobContext context) {
         if (context.plan() == ServiceHealth.Plan.START || context.plan() == ServiceHealth.Plan.RESTART) {
             return start(resource, context);
         }

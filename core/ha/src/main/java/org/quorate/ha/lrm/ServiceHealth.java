@@ -108,7 +108,7 @@ final class ServiceHealth {
     }
 
     /** Notes that this round's probe has found only a part of the service, so that the master prefers a node on which it is up. */
-    void noteRemains() {
+    void notePartlyRunning() {
         hasOnlyRemains = true;
     }
 
@@ -127,7 +127,7 @@ final class ServiceHealth {
     }
 
     /** Returns whether the service waits for its restart, so that no job is to begin. */
-    boolean isPausing() {
+    boolean isInBackoff() {
         return phase == Phase.RESTARTING && !isRetryDue();
     }
 

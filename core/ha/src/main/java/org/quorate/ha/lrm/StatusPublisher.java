@@ -24,7 +24,7 @@ final class StatusPublisher {
     private final HaEnvironment env;
     private final PartitionAuthority authority;
     private final LocalServices services;
-    private final LeaseHold lease;
+    private final GuardClient lease;
     private final StatusReader statuses;
     private final Function<GuardReport, LrmStatus> status;
     private final long startedAtMillis;
@@ -43,7 +43,7 @@ final class StatusPublisher {
             HaEnvironment env,
             PartitionAuthority authority,
             LocalServices services,
-            LeaseHold lease,
+            GuardClient lease,
             StatusReader statuses,
             Function<GuardReport, LrmStatus> status) {
         this.statuses = statuses;
@@ -96,7 +96,7 @@ final class StatusPublisher {
         hasLastWriteSucceeded = false;
         if (!hasWritten && lease.protectsServices()) {
             // The guard has kept the promise of the previous LRM.
-            intended = lease.promise();
+            intended = lease.leasedState();
         }
         GuardState state = intended;
 
@@ -113,7 +113,7 @@ final class StatusPublisher {
                 services.strays(),
                 env.machine().bootId(),
                 lease.report(),
-                lease.testimony());
+                lease.observation());
         require(
                 hasWritten || running.isEmpty() || !isResetPending(),
                 "the previous LRM died with its watchdog open, so the node is about to be reset");

@@ -18,7 +18,7 @@ import org.quorate.ha.config.Rule;
 public final class CompiledRules {
     private final SortedMap<String, List<String>> dropped;
     private final Map<String, Rule.NodeAffinity> nodeRules = new HashMap<>();
-    private final Map<String, List<PositiveCluster>> clusters = new HashMap<>();
+    private final Map<String, List<PositiveAffinityGroup>> clusters = new HashMap<>();
     private final Map<String, SortedSet<String>> negatives = new HashMap<>();
 
     private CompiledRules(List<Rule> all, Set<String> nodes) {
@@ -34,7 +34,7 @@ public final class CompiledRules {
         Map<String, Rule.NodeAffinity> ownNodeRules = new HashMap<>(nodeRules);
         Map<String, List<String>> ownNegatives = new HashMap<>();
         negatives.forEach((sid, partners) -> ownNegatives.put(sid, List.copyOf(partners)));
-        for (PositiveCluster cluster : PositiveCluster.of(rules)) {
+        for (PositiveAffinityGroup cluster : PositiveAffinityGroup.of(rules)) {
             SortedSet<String> members = cluster.resources();
             members.forEach(
                     sid -> clusters.computeIfAbsent(sid, _ -> new ArrayList<>()).add(cluster));

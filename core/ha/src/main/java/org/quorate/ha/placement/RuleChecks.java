@@ -20,12 +20,12 @@ public final class RuleChecks {
     private final Map<String, List<Rule.NodeAffinity>> nodeRulesBySid = new TreeMap<>();
     private final List<Rule> rules;
     private final List<Rule.ResourceAffinity> negatives;
-    private final List<PositiveCluster> clusters;
+    private final List<PositiveAffinityGroup> clusters;
 
     private RuleChecks(List<Rule> rules) {
         this.rules = rules;
         negatives = affinities(rules, false);
-        clusters = PositiveCluster.of(rules);
+        clusters = PositiveAffinityGroup.of(rules);
         for (Rule rule : rules) {
             if (rule instanceof Rule.NodeAffinity nodeRule) {
                 rule.resources()
@@ -141,7 +141,7 @@ public final class RuleChecks {
     }
 
     private void checkClustersAgainstNodeRules() {
-        for (PositiveCluster cluster : clusters) {
+        for (PositiveAffinityGroup cluster : clusters) {
             Collection<Rule.NodeAffinity> nodeRules = nodeRulesOf(cluster.resources());
             if (nodeRules.size() > 1) {
                 report(cluster.rules(), "resources are in multiple node affinity rules");

@@ -18,7 +18,6 @@ import org.quorate.ha.crm.DryRun;
 import org.quorate.ha.placement.HostFitness;
 import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.HaEnvironment;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.JobResult;
@@ -28,6 +27,7 @@ import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.store.ConfigurationReader;
@@ -114,7 +114,7 @@ public final class Forecast {
 
     private static String node(Map<String, ServiceEntry> services, String sid) {
         ServiceEntry entry = services.get(sid);
-        return entry == null || entry.custody == Custody.PROBING ? "" : entry.node;
+        return entry == null || entry.runState == RunState.PROBING ? "" : entry.node;
     }
 
     private static String state(Map<String, ServiceEntry> services, String sid) {
@@ -127,7 +127,7 @@ public final class Forecast {
             Map<String, String> changedFiles,
             ClusterView view,
             int rounds) {
-        ClusterCopy copy = new ClusterCopy(readFile, view);
+        ForecastEnvironment copy = new ForecastEnvironment(readFile, view);
         changedFiles.forEach(copy::write);
         for (String path : List.of(DatacenterConfig.PATH, ConfigurationReader.lastGoodPath(DatacenterConfig.PATH))) {
             copy.write(
@@ -146,7 +146,7 @@ public final class Forecast {
             ManagerStatus status = store.readManagerStatus();
             view.members().forEach((node, present) -> {
                 if (present && !silent.contains(node)) {
-                    store.writeLrmStatus(node, obey(node, store.readLrmStatus(node), status, copy));
+                    store.writeLrmStatus(node, simulateLrm(node, store.readLrmStatus(node), status, copy));
                 }
             });
         }
@@ -169,11 +169,12 @@ public final class Forecast {
         return silent;
     }
 
-    private static LrmStatus obey(String node, LrmStatus former, ManagerStatus status, ClusterCopy copy) {
+    private static LrmStatus simulateLrm(
+            String node, LrmStatus former, ManagerStatus status, ForecastEnvironment copy) {
         SortedMap<String, JobResult> results = new TreeMap<>();
         SortedMap<String, Boolean> probes = new TreeMap<>();
         status.services.forEach((sid, entry) -> {
-            if (entry.custody == Custody.PROBING) {
+            if (entry.runState == RunState.PROBING) {
                 probes.put(entry.uid, false);
             } else if (entry.node.equals(node)) {
                 results.put(entry.uid, new JobResult(sid, entry.state.word(), JobResult.SUCCESS));

@@ -48,7 +48,7 @@ public record HaEnvironment(
             return true;
         } catch (HaException failure) {
             // Proxmox's simulator has no such line.
-            if (policy.outlastsErrors()) {
+            if (policy.retriesFailedReads()) {
                 log.warn("cluster file system update failed - " + failure.getMessage());
             }
             return false;

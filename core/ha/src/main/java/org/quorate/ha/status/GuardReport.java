@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param probes for the uid of each entry that is being probed, whether its unit runs here; the unit is blocked on this node
  * @param boot the id of the node's present boot, or empty
  * @param lease null unless the node has a guard that takes part in leases
- * @param testimony null if an earlier release wrote the report
+ * @param observation null if an earlier release wrote the report
  */
 public record GuardReport(
         GuardState state,
@@ -22,7 +22,7 @@ public record GuardReport(
         StrayReport strays,
         String boot,
         @Nullable LeaseReport lease,
-        @Nullable Testimony testimony) {
+        @Nullable NodeObservation observation) {
     /** Creates a report as earlier releases write it. */
     public GuardReport(
             GuardState state,

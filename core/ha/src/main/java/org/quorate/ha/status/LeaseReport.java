@@ -12,7 +12,7 @@ import java.util.SortedSet;
  * @param isDetached whether the manager has exited and has left its services to the guard
  * @param obstacle why the node does not use a lease, or {@code NONE}
  * @param unreachable the nodes that are in the ring, but whose guards do not answer
- * @param frozenOnSharedStorage for each service with {@code on-isolation freeze} that uses shared storage, that storage
+ * @param pausableOnSharedStorage for each service with {@code on-isolation freeze} that uses shared storage, that storage
  * @param isVirtual whether a hypervisor can stop the node's clock and its watchdog together
  * @param hasFenceDevice whether the node has a fence device. Readers need not open the file with the passwords to learn that.
  * @param nodeId the node's id, which outlasts a change of its name, or 0 if it is unknown
@@ -24,7 +24,7 @@ public record LeaseReport(
         boolean isDetached,
         LeaseObstacle obstacle,
         SortedSet<String> unreachable,
-        SortedMap<String, String> frozenOnSharedStorage,
+        SortedMap<String, String> pausableOnSharedStorage,
         boolean isVirtual,
         boolean hasFenceDevice,
         int nodeId) {
@@ -36,7 +36,7 @@ public record LeaseReport(
             boolean isDetached,
             LeaseObstacle obstacle,
             SortedSet<String> unreachable,
-            SortedMap<String, String> frozenOnSharedStorage) {
+            SortedMap<String, String> pausableOnSharedStorage) {
         this(
                 votes,
                 extendedAt,
@@ -44,7 +44,7 @@ public record LeaseReport(
                 isDetached,
                 obstacle,
                 unreachable,
-                frozenOnSharedStorage,
+                pausableOnSharedStorage,
                 false,
                 false,
                 0);

@@ -5,7 +5,7 @@ import org.quorate.ha.Keyword;
 /** What a local resource manager asks of the master. */
 public enum LrmMode implements Keyword {
     ACTIVE,
-    /** The master is to freeze the node's services. */
+    /** The master is to give the node's services the state {@code freeze}, in which they are unmanaged. */
     RESTART,
     /** The node goes down, and the master is to recover its services. */
     SHUTDOWN,

@@ -51,13 +51,13 @@ public record LrmStatus(
         return mode == null ? LrmMode.ACTIVE : mode;
     }
 
-    public Optional<Testimony> testimony() {
-        return Optional.ofNullable(guard).map(GuardReport::testimony);
+    public Optional<NodeObservation> observation() {
+        return Optional.ofNullable(guard).map(GuardReport::observation);
     }
 
     /** Returns the newest version of manager_status that the writer had heard of. */
     public StatusVersion newestSeen() {
-        return testimony().map(Testimony::newest).orElse(StatusVersion.NONE);
+        return observation().map(NodeObservation::newest).orElse(StatusVersion.NONE);
     }
 
     /** Returns the services that ran at the LRM's last look. */

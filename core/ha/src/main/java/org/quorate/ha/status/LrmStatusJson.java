@@ -68,14 +68,14 @@ public final class LrmStatusJson {
                 new StrayReport(json.path("check").asLong(), new TreeSet<>(Json.texts(json.path("strays")))),
                 json.path("boot").asText(),
                 json.path("lease").isObject() ? parseLease(json.path("lease")) : null,
-                json.has("seen") ? parseTestimony(json) : null);
+                json.has("seen") ? parseObservation(json) : null);
     }
 
-    private static Testimony parseTestimony(JsonNode json) {
+    private static NodeObservation parseObservation(JsonNode json) {
         SortedMap<Integer, Long> expired = new TreeMap<>();
         json.path("expired")
                 .forEach(pair -> expired.put(pair.path(0).asInt(), pair.path(1).asLong()));
-        return new Testimony(
+        return new NodeObservation(
                 Json.version(json.path("seen")),
                 expired,
                 json.path("inventory_term").asLong(),
@@ -83,17 +83,17 @@ public final class LrmStatusJson {
                 json.path("settled").asInt() != 0);
     }
 
-    private static void formatTestimony(Testimony testimony, ObjectNode json) {
-        Json.putVersion(json, "seen", testimony.newest());
-        testimony
+    private static void formatObservation(NodeObservation observation, ObjectNode json) {
+        Json.putVersion(json, "seen", observation.newest());
+        observation
                 .expired()
                 .forEach((node, millis) ->
                         json.withArrayProperty("expired").addArray().add(node).add(millis));
-        if (testimony.inventoryTerm() != 0) {
-            json.put("inventory_term", testimony.inventoryTerm());
+        if (observation.inventoryTerm() != 0) {
+            json.put("inventory_term", observation.inventoryTerm());
         }
-        Json.putTexts(json, "inventory", testimony.inventory());
-        if (testimony.isSettled()) {
+        Json.putTexts(json, "inventory", observation.inventory());
+        if (observation.isSettled()) {
             json.put("settled", 1);
         }
     }
@@ -133,7 +133,7 @@ public final class LrmStatusJson {
             json.put("fence_device", 1);
         }
         Json.putTexts(json, "unreachable", lease.unreachable());
-        lease.frozenOnSharedStorage()
+        lease.pausableOnSharedStorage()
                 .forEach((sid, path) ->
                         json.withObjectProperty("frozen_on_shared").put(sid, path));
     }
@@ -172,8 +172,8 @@ public final class LrmStatusJson {
                             .put("reason", failure.reason())
                             .put("given_up", failure.hasGivenUp() ? 1 : 0)
                             .put("blocked", failure.isBlocked() ? 1 : 0));
-            if (guard.testimony() != null) {
-                formatTestimony(guard.testimony(), report);
+            if (guard.observation() != null) {
+                formatObservation(guard.observation(), report);
             }
             if (guard.lease() != null) {
                 formatLease(guard.lease(), report.putObject("lease"));

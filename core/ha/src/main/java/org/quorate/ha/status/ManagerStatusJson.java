@@ -56,7 +56,7 @@ public final class ManagerStatusJson {
         entry.failedNodes = Json.texts(json.path("failed_nodes"));
         entry.maintenanceNode = Json.text(json, "maintenance_node");
         entry.running = json.path("running").asInt() != 0;
-        entry.custody = Json.keyword(Custody.class, json.path("quorate")).orElse(Custody.UNKNOWN);
+        entry.runState = Json.keyword(RunState.class, json.path("quorate")).orElse(RunState.UNKNOWN);
         entry.token = json.path("token").asLong();
         entry.isFailing = json.path("failing").asInt() != 0;
         entry.cleanups = json.path("cleanups").asInt();
@@ -135,7 +135,7 @@ public final class ManagerStatusJson {
         if (entry.running) {
             json.put("running", 1);
         }
-        Json.putText(json, "quorate", entry.custody == Custody.UNKNOWN ? null : entry.custody.word());
+        Json.putText(json, "quorate", entry.runState == RunState.UNKNOWN ? null : entry.runState.word());
         if (entry.token != 0) {
             json.put("token", entry.token);
         }

@@ -29,7 +29,7 @@ public final class ServiceEntry {
     /** Whether the LRM has reported a successful start. */
     public boolean running;
 
-    public Custody custody = Custody.UNKNOWN;
+    public RunState runState = RunState.UNKNOWN;
 
     /** The fencing token, which grows whenever the service is handed to an LRM to be started, or 0. */
     public long token;
@@ -69,7 +69,7 @@ public final class ServiceEntry {
         copy.failedNodes = failedNodes;
         copy.maintenanceNode = maintenanceNode;
         copy.running = running;
-        copy.custody = custody;
+        copy.runState = runState;
         copy.token = token;
         copy.isFailing = isFailing;
         copy.cleanups = cleanups;

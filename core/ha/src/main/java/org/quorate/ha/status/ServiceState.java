@@ -11,6 +11,7 @@ public enum ServiceState implements Keyword {
     STOPPED,
     MIGRATE,
     RELOCATE,
+    /** The service is unmanaged while its LRM restarts or HA is disarmed. Its processes are not paused. */
     FREEZE,
     FENCE,
     RECOVERY,

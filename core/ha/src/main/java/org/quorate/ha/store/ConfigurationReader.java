@@ -15,9 +15,9 @@ import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 
 /**
@@ -186,7 +186,7 @@ public final class ConfigurationReader {
             case STOPPED, REQUEST_STOP -> false;
             case RECOVERY -> isRequested;
             case FREEZE, FENCE, MIGRATE, RELOCATE ->
-                entry.custody == Custody.UNKNOWN ? isRequested : entry.custody != Custody.STOPPED;
+                entry.runState == RunState.UNKNOWN ? isRequested : entry.runState != RunState.STOPPED;
         };
     }
 }

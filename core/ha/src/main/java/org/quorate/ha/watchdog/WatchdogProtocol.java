@@ -3,7 +3,7 @@ package org.quorate.ha.watchdog;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /**
- * The bytes that a client sends to the watchdog multiplexer (spec 75 §10.2). For Proxmox's multiplexer any bytes are an update. Quorate's
+ * The bytes that a client sends to watchdog-mux (spec 75 §10.2). For Proxmox's watchdog-mux any bytes are an update. Quorate's
  * also understands {@code @MILLIS} and a newline, which dates the update back to that time of the monotonic clock. A client that is paused
  * between renewing its lock and sending the update therefore gains no time.
  */

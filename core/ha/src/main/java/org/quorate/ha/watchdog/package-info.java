@@ -1,4 +1,4 @@
-/** Implements the decisions of the watchdog multiplexer. */
+/** Decides from the updates of the guard's clients whether the watchdog may be fed. */
 @NullMarked
 package org.quorate.ha.watchdog;
 

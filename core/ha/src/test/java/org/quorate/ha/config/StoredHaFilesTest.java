@@ -11,7 +11,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.ha.StatusVersion;
 import org.quorate.ha.fake.FakeCluster;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.FenceDeviceState;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.GuardReport;
@@ -20,8 +19,9 @@ import org.quorate.ha.status.LeaseReport;
 import org.quorate.ha.status.LrmStatusJson;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
+import org.quorate.ha.status.NodeObservation;
 import org.quorate.ha.status.OffConfirmationsJson;
-import org.quorate.ha.status.Testimony;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.store.PveStore;
 
 /**
@@ -53,8 +53,8 @@ final class StoredHaFilesTest {
         ManagerStatus status = cluster.store().readManagerStatus();
 
         assertThat(status.services.values())
-                .extracting(entry -> entry.custody)
-                .containsExactly(Custody.PROBING, Custody.LRM, Custody.LRM, Custody.STOPPED, Custody.UNKNOWN);
+                .extracting(entry -> entry.runState)
+                .containsExactly(RunState.PROBING, RunState.LRM, RunState.LRM, RunState.STOPPED, RunState.UNKNOWN);
         assertThat(requireNonNull(status.fencing).waiting()).isEqualTo(Map.of("n3", FenceWait.UNGUARDED));
         assertThat(ManagerStatusJson.format(status)).isEqualTo(text);
     }
@@ -113,15 +113,15 @@ final class StoredHaFilesTest {
     }
 
     @Test
-    void aTestimonyAndAnExtensionAreReadWhole() throws IOException {
+    void anObservationAndAnExtensionAreReadWhole() throws IOException {
         String text = install(VERSION_3, PveStore.lrmStatusPath("node1"));
-        Testimony testimony = requireNonNull(guardOf("node1").testimony());
+        NodeObservation observation = requireNonNull(guardOf("node1").observation());
         LeaseReport lease = requireNonNull(guardOf("node1").lease());
 
-        assertThat(testimony.newest()).isEqualTo(new StatusVersion(1_700_000_229, 0));
-        assertThat(testimony.expired()).containsEntry(3, 197_238L);
-        assertThat(testimony.inventoryTerm()).isEqualTo(1_700_000_229);
-        assertThat(testimony.inventory()).containsExactly("systemd:web.service", "vm:100");
+        assertThat(observation.newest()).isEqualTo(new StatusVersion(1_700_000_229, 0));
+        assertThat(observation.expired()).containsEntry(3, 197_238L);
+        assertThat(observation.inventoryTerm()).isEqualTo(1_700_000_229);
+        assertThat(observation.inventory()).containsExactly("systemd:web.service", "vm:100");
         assertThat(lease.nodeId()).isOne();
         assertThat(lease.votes()).isEqualTo("1=1,2=1,3=1");
         assertThat(lease.extensionMillis()).isEqualTo(94_499);

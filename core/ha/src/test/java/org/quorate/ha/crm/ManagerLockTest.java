@@ -20,7 +20,7 @@ class ManagerLockTest {
         node.nextChangeMillis = 70_000;
 
         assertThat(lock.take()).isEqualTo(Locks.Outcome.ACQUIRED);
-        lock.guard();
+        lock.openWatchdog();
         cluster.run(30);
 
         assertThat(node.resets).isZero();

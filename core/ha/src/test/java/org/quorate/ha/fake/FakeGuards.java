@@ -76,8 +76,8 @@ public final class FakeGuards implements Guard.Host {
     }
 
     @Override
-    public void thaw(List<GuardedService> services) {
-        throw new AssertionError("a guard thaws " + services);
+    public void resume(List<GuardedService> services) {
+        throw new AssertionError("a guard resumes " + services);
     }
 
     @Override

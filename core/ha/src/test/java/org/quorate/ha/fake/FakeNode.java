@@ -44,7 +44,7 @@ import org.quorate.ha.spi.Watchdog;
 import org.quorate.ha.status.QuorumRelaxation;
 import org.quorate.ha.store.PveLocks;
 import org.quorate.ha.store.PveStore;
-import org.quorate.ha.watchdog.WatchdogMultiplexer;
+import org.quorate.ha.watchdog.WatchdogClientTable;
 import org.quorate.ha.watchdog.WatchdogProtocol;
 
 /** One machine of a {@link FakeCluster}, with its daemons, its watchdog and its services. */
@@ -97,7 +97,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     private final FakeCluster cluster;
     private final String name;
     private final HaPolicy policy;
-    private WatchdogMultiplexer multiplexer = new WatchdogMultiplexer((_, _) -> {});
+    private WatchdogClientTable clientTable = new WatchdogClientTable((_, _) -> {});
     private @Nullable Crm crm;
     private @Nullable LrmDaemon lrm;
     private @Nullable ExitReason exit;
@@ -134,7 +134,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     public void boot() {
         boots++;
         powered = true;
-        multiplexer = new WatchdogMultiplexer((_, message) -> info(message));
+        clientTable = new WatchdogClientTable((_, message) -> info(message));
         startDaemons();
     }
 
@@ -148,7 +148,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     public void killDaemons() {
         crm = null;
         lrm = null;
-        multiplexer.disconnect(2);
+        clientTable.disconnect(2);
     }
 
     /** Removes the CRM before its first round. */
@@ -175,7 +175,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     }
 
     public boolean isArmed() {
-        return powered && multiplexer.isActive();
+        return powered && clientTable.isActive();
     }
 
     void tick() {
@@ -214,7 +214,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
                 requireNonNull(crm).requestExit();
             }
         }
-        if (multiplexer.mayFeed(now)) {
+        if (clientTable.mayFeed(now)) {
             fedAt = now;
         } else if (powered && now - fedAt > HaTimes.DEVICE_TIMEOUT) {
             resets++;
@@ -236,7 +236,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
             @Override
             public void open() {
-                multiplexer.connect(client, client, cluster.nowMillis);
+                clientTable.connect(client, client, cluster.nowMillis);
             }
 
             @Override
@@ -247,11 +247,11 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
             @Override
             public void close() {
                 send(WatchdogProtocol.close());
-                multiplexer.disconnect(client);
+                clientTable.disconnect(client);
             }
 
             private void send(byte[] bytes) {
-                multiplexer.receive(client, bytes, bytes.length, cluster.nowMillis);
+                clientTable.receive(client, bytes, bytes.length, cluster.nowMillis);
             }
         };
         return new HaEnvironment(

@@ -323,7 +323,7 @@ class SafePolicyTest {
     }
 
     @Test
-    void aFrozenGuestIsRecoveredOnceItsNodeIsConfirmedOff() {
+    void anUnmanagedGuestIsRecoveredOnceItsNodeIsConfirmedOff() {
         runGuestOn("n3");
         cluster.node("n3").stop(ExitReason.REBOOT);
         cluster.run(400);
@@ -440,7 +440,7 @@ class SafePolicyTest {
     }
 
     @Test
-    void frozenServicesLeaveANodeThatRebootsIntoMaintenance() {
+    void unmanagedServicesLeaveANodeThatRebootsIntoMaintenance() {
         runGuestOn("n3");
         FakeNode node = cluster.node("n3");
         cluster.store().queueCommand("enable-node-maintenance n3");

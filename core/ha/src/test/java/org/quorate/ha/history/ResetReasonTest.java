@@ -9,7 +9,7 @@ class ResetReasonTest {
     private static ResetReason after(String... kinds) {
         return ResetReason.of(Stream.of(kinds)
                 .map(kind -> new HaHistoryEntry(
-                        0, "boot", HaHistoryEntry.MULTIPLEXER, kind, HaHistoryEntry.ERROR, "It was " + kind + "."))
+                        0, "boot", HaHistoryEntry.GUARD, kind, HaHistoryEntry.ERROR, "It was " + kind + "."))
                 .toList());
     }
 

@@ -84,12 +84,12 @@ class GuardConfigurationTest implements Guard.Host {
 
     @Override
     public void kill(List<GuardedService> services) {
-        throw new AssertionError("nothing is frozen");
+        throw new AssertionError("nothing is paused");
     }
 
     @Override
-    public void thaw(List<GuardedService> services) {
-        throw new AssertionError("nothing is frozen");
+    public void resume(List<GuardedService> services) {
+        throw new AssertionError("nothing is paused");
     }
 
     @Override

@@ -24,7 +24,7 @@ class LastingContainmentTest implements Guard.Host {
     @BeforeEach
     void loseTheLease() {
         guard.inherit(new GuardHandover(Phase.RUNNING, List.of(UNIT, VM), 0, 0, DEVICE, null), NOW);
-        assertThat(guard.barred()).contains(VM.sid());
+        assertThat(guard.blockedServices()).contains(VM.sid());
         guard.workDone(Set.of(UNIT.sid()));
         orders.clear();
     }
@@ -81,8 +81,8 @@ class LastingContainmentTest implements Guard.Host {
                         .isAccepted())
                 .isTrue();
         comeBack(VM.sid());
-        assertThat(orders).containsExactly("thaw");
-        assertThat(guard.barred()).isEmpty();
+        assertThat(orders).containsExactly("resume");
+        assertThat(guard.blockedServices()).isEmpty();
     }
 
     @Override
@@ -102,8 +102,8 @@ class LastingContainmentTest implements Guard.Host {
     }
 
     @Override
-    public void thaw(List<GuardedService> services) {
-        orders.add("thaw");
+    public void resume(List<GuardedService> services) {
+        orders.add("resume");
     }
 
     @Override

@@ -94,7 +94,7 @@ final class LrmIncidentsTest {
     }
 
     @Test
-    void aRestartInMaintenanceFreezesAServiceThatCannotLeave() {
+    void aRestartInMaintenanceStopsManagingAServiceThatCannotLeave() {
         enterMaintenanceWithThePinnedUnit();
         assertEndsFor(ExitReason.RESTART);
         assertThat(cluster.stateOf(UNIT)).isEqualTo(ServiceState.FREEZE);

@@ -64,8 +64,8 @@ final class Contact {
         extensions.sample(commits && !machine.node().node().isFormingRing(), now);
         rounds.sample(commits, now);
         presence.sample(2 * writers.size() > all.members().size(), now);
-        SimulatedMultiplexer multiplexer = machine.multiplexer();
-        feeding.sample(!machine.hasPower() || (multiplexer != null && multiplexer.isReading()), now);
+        SimulatedGuardProcess guardProcess = machine.guardProcess();
+        feeding.sample(!machine.hasPower() || (guardProcess != null && guardProcess.isReading()), now);
         List<Integer> grantors = grantors();
         grants.sample(
                 rosterOf(machine).filter(roster -> roster.isBlocking(grantors)).isPresent(), now);
@@ -134,8 +134,8 @@ final class Contact {
     }
 
     private static Optional<Roster> rosterOf(HaMachine machine) {
-        SimulatedMultiplexer multiplexer = machine.multiplexer();
-        return multiplexer == null ? Optional.empty() : multiplexer.roster();
+        SimulatedGuardProcess guardProcess = machine.guardProcess();
+        return guardProcess == null ? Optional.empty() : guardProcess.roster();
     }
 
     /** Returns the machines that store what this one writes, or none if it cannot write. */
@@ -162,7 +162,7 @@ final class Contact {
         return rounds.missingNanos(all.nowNanos());
     }
 
-    /** Returns for how long the multiplexer has not run. */
+    /** Returns for how long watchdog-mux has not run. */
     long stalledNanos() {
         return feeding.missingNanos(all.nowNanos());
     }

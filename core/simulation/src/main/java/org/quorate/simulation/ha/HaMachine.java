@@ -61,7 +61,7 @@ public final class HaMachine {
     private final List<Runnable> blockedOnMount = new ArrayList<>();
     private final DelayedLocks delayedLocks = new DelayedLocks();
     private final Map<HaMachine, Integer> observers = new HashMap<>();
-    private @Nullable SimulatedMultiplexer multiplexer;
+    private @Nullable SimulatedGuardProcess guardProcess;
     private @Nullable SimulatedHaProcess managers;
 
     /** Counts the changes of power, so that what was planned before one is dropped. */
@@ -146,8 +146,8 @@ public final class HaMachine {
         }
         // Otherwise the end of the managers would continue the shutdown, and cancel the boot after a reset.
         isGoingDown = false;
-        killMultiplexer();
-        multiplexer = null;
+        killGuardProcess();
+        guardProcess = null;
         killManagers();
         device.disarm();
         hasPower = false;
@@ -211,11 +211,11 @@ public final class HaMachine {
     private void finishShutdown() {
         files.stop();
         node.shutDown();
-        SimulatedMultiplexer running = multiplexer();
+        SimulatedGuardProcess running = guardProcess();
         if (running == null) {
             endPowerSoon();
         } else {
-            // systemd waits for a multiplexer that hangs, and the watchdog fires long before it gives up.
+            // systemd waits for a watchdog-mux that hangs, and the watchdog fires long before it gives up.
             running.whenResumed(this::endPowerSoon);
         }
     }
@@ -274,19 +274,19 @@ public final class HaMachine {
         all.services().forEach(service -> service.endOn(this, "has lost its disk"));
     }
 
-    /** Starts the process of the CRM and the LRM, and the multiplexer that it wants. */
+    /** Starts the process of the CRM and the LRM, and the watchdog-mux that it wants. */
     public void startManagers() {
         areManagersToStayDown = false;
         if (!hasPower || isGoingDown || managers != null || areManagersStarting) {
             return;
         }
-        startMultiplexer();
+        startGuardProcess();
         areManagersStarting = true;
         int millis =
                 SHORTEST_JVM_START_MILLIS + startTimes.nextInt(LONGEST_JVM_START_MILLIS - SHORTEST_JVM_START_MILLIS);
         later(millis * HaSimulation.MILLI, () -> {
             if (areManagersStarting && !isGoingDown) {
-                haveManagersMissedGuard = multiplexer == null || !multiplexer.isWorking();
+                haveManagersMissedGuard = guardProcess == null || !guardProcess.isWorking();
                 managers = new SimulatedHaProcess(all, this, ++pids);
             }
             areManagersStarting = false;
@@ -325,8 +325,8 @@ public final class HaMachine {
     }
 
     public void upgradeGuard() {
-        if (multiplexer != null) {
-            multiplexer.upgrade();
+        if (guardProcess != null) {
+            guardProcess.upgrade();
         }
     }
 
@@ -371,7 +371,7 @@ public final class HaMachine {
         SimulatedHaProcess killed = managers;
         managers = null;
         if (killed != null) {
-            if (multiplexer != null && multiplexer.hasClients()) {
+            if (guardProcess != null && guardProcess.hasClients()) {
                 all.harm().onLockLost(this);
             }
             killed.kill();
@@ -400,7 +400,7 @@ public final class HaMachine {
     void managersEnded(SimulatedHaProcess process) {
         if (process == managers) {
             killManagers();
-            SimulatedMultiplexer running = multiplexer();
+            SimulatedGuardProcess running = guardProcess();
             if (hasGuard && running != null && process.exitReason() == ExitReason.RESTART && !areManagersToStayDown) {
                 running.retire(this::startManagers);
             } else if (!areManagersToStayDown) {
@@ -428,24 +428,24 @@ public final class HaMachine {
         }
     }
 
-    /** Starts the multiplexer, unless its predecessor died with clients. */
-    public void startMultiplexer() {
-        if (hasPower && (multiplexer == null || (multiplexer.isOver() && !multiplexer.hasLeftMarker()))) {
-            multiplexer = new SimulatedMultiplexer(all, this, device);
+    /** Starts watchdog-mux, unless its predecessor died with clients. */
+    public void startGuardProcess() {
+        if (hasPower && (guardProcess == null || (guardProcess.isOver() && !guardProcess.hasLeftMarker()))) {
+            guardProcess = new SimulatedGuardProcess(all, this, device);
         }
     }
 
-    public void killMultiplexer() {
-        if (multiplexer != null) {
-            multiplexer.kill();
+    public void killGuardProcess() {
+        if (guardProcess != null) {
+            guardProcess.kill();
         }
     }
 
-    public void setMultiplexerPaused(boolean isPaused) {
-        if (multiplexer != null && isPaused) {
-            multiplexer.pause();
-        } else if (multiplexer != null) {
-            multiplexer.resume();
+    public void setGuardProcessPaused(boolean isPaused) {
+        if (guardProcess != null && isPaused) {
+            guardProcess.pause();
+        } else if (guardProcess != null) {
+            guardProcess.resume();
         }
     }
 
@@ -484,8 +484,8 @@ public final class HaMachine {
         slowContainment(0);
         setFenceDeviceBroken(false);
         setMountHanging(false);
-        setMultiplexerPaused(false);
-        startMultiplexer();
+        setGuardProcessPaused(false);
+        startGuardProcess();
         startManagers();
         resume(Daemon.CRM);
         resume(Daemon.LRM);
@@ -578,10 +578,10 @@ public final class HaMachine {
         return (node.clockNanos() - bootNanos - suspension.uncountedNanos()) / HaSimulation.MILLI;
     }
 
-    /** Returns the multiplexer, or null if none is listening. */
+    /** Returns watchdog-mux, or null if none is listening. */
     @Nullable
-    SimulatedMultiplexer multiplexer() {
-        return multiplexer == null || multiplexer.isOver() ? null : multiplexer;
+    SimulatedGuardProcess guardProcess() {
+        return guardProcess == null || guardProcess.isOver() ? null : guardProcess;
     }
 
     boolean isMountHanging() {
@@ -616,7 +616,7 @@ public final class HaMachine {
     /** Returns whether the managers have found no guard since their start, and so announce none. */
     boolean hasManagersWithoutGuard() {
         return haveManagersMissedGuard
-                && (multiplexer == null || multiplexer.roster().isEmpty());
+                && (guardProcess == null || guardProcess.roster().isEmpty());
     }
 
     boolean areManagersRunning() {
@@ -629,7 +629,7 @@ public final class HaMachine {
     }
 
     boolean holdsLease() {
-        return multiplexer != null && multiplexer.isWorking() && multiplexer.holdsLease();
+        return guardProcess != null && guardProcess.isWorking() && guardProcess.holdsLease();
     }
 
     boolean isConfirmedOff() {
@@ -662,8 +662,8 @@ public final class HaMachine {
     boolean hasNoFault() {
         return canWork()
                 && (managers == null ? areManagersStarting : !managers.isAnyPaused())
-                && multiplexer != null
-                && multiplexer.isWorking();
+                && guardProcess != null
+                && guardProcess.isWorking();
     }
 
     /** Returns whether the cluster daemon, the file system and the mount work. */

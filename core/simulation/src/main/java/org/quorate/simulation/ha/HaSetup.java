@@ -39,7 +39,7 @@ public record HaSetup(
      * @param nodeId where it runs at first
      * @param isManaged whether it is added to HA as soon as the cluster can write
      * @param onIsolation what a guard does with it
-     * @param isPausable whether the guard can show that nothing of it reaches shared storage while it is frozen
+     * @param isPausable whether the guard can show that nothing of it reaches shared storage while it is paused
      */
     public record Service(String id, int nodeId, boolean isManaged, OnIsolation onIsolation, boolean isPausable) {
         private static final Pattern ID = Pattern.compile("vm:[1-9][0-9]{2,8}|systemd:[a-z][a-z0-9-]{0,63}\\.service");

@@ -77,7 +77,7 @@ final class HeartbeatNetwork {
                 + upTo(path.jitterNanos())
                 + (happens(path.reordering()) ? upTo(path.reorderNanos()) : 0);
         all.schedule(nanos, () -> {
-            SimulatedMultiplexer receiver = to.multiplexer();
+            SimulatedGuardProcess receiver = to.guardProcess();
             if (receiver != null && to.node().isAddressed() && !to.node().isRejecting()) {
                 receiver.receive(heartbeat);
             }

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /**
  * The guards of a scenario whose nodes can use leases.
  *
- * @param unguarded the nodes that begin with a multiplexer that has no guard
+ * @param unguarded the nodes that begin with a watchdog-mux that has no guard
  * @param hasFenceDevices whether each node has a device that can switch it off
  */
 public record LeaseSetup(List<Integer> unguarded, boolean hasFenceDevices) {

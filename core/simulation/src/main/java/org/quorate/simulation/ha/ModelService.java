@@ -28,8 +28,8 @@ public final class ModelService {
     private final HaSimulation all;
     private final List<Placement> history = new ArrayList<>();
 
-    /** The frozen instances, each with the number of times that the service had begun to run when it was frozen. */
-    private final Map<HaMachine, Integer> frozen = new HashMap<>();
+    /** The paused instances, each with the number of times that the service had begun to run when it was paused. */
+    private final Map<HaMachine, Integer> paused = new HashMap<>();
 
     /** The machines that were suspended with an instance when another one started. */
     private final Set<HaMachine> superseded = new HashSet<>();
@@ -82,7 +82,7 @@ public final class ModelService {
         return Collections.unmodifiableList(history);
     }
 
-    /** Returns how many processes the service has had. A thaw continues one. */
+    /** Returns how many processes the service has had. A resumption continues one. */
     public int instances() {
         return instances;
     }
@@ -118,9 +118,9 @@ public final class ModelService {
                         || all.nowNanos() > handledNanos + durations.stopNanos() + durations.copyNanos());
     }
 
-    /** Returns whether the machine has a frozen instance, and no other has run since. */
-    boolean canThawOn(HaMachine machine) {
-        return frozen.getOrDefault(machine, -1) == runs;
+    /** Returns whether the machine has a paused instance, and no other has run since. */
+    boolean canResumeOn(HaMachine machine) {
+        return paused.getOrDefault(machine, -1) == runs;
     }
 
     void demandContainedOn(HaMachine woken) {
@@ -196,9 +196,9 @@ public final class ModelService {
         stopBegins();
     }
 
-    /** Returns whether the machine has an instance that runs or is frozen. */
+    /** Returns whether the machine has an instance that runs or is paused. */
     boolean existsOn(HaMachine machine) {
-        return host == machine || frozen.containsKey(machine) || superseded.contains(machine);
+        return host == machine || paused.containsKey(machine) || superseded.contains(machine);
     }
 
     /** Continues a guest on the target of a live migration. */
@@ -222,22 +222,22 @@ public final class ModelService {
         }
     }
 
-    void freezeOn(HaMachine machine) {
+    void pauseOn(HaMachine machine) {
         if (host == machine) {
-            endOn(machine, "is frozen");
-            frozen.put(machine, runs);
+            endOn(machine, "is paused");
+            paused.put(machine, runs);
         } else if (superseded.remove(machine)) {
-            all.note(machine.nodeId(), "freezes its outdated " + id);
-            frozen.put(machine, -1);
+            all.note(machine.nodeId(), "pauses its outdated " + id);
+            paused.put(machine, -1);
         }
     }
 
-    void thawOn(HaMachine machine) {
-        Integer runsBefore = frozen.remove(machine);
+    void resumeOn(HaMachine machine) {
+        Integer runsBefore = paused.remove(machine);
         if (runsBefore != null) {
-            all.note(machine.nodeId(), "thaws " + id);
+            all.note(machine.nodeId(), "resumes " + id);
             if (runsBefore != runs && host == null && !all.areVotesSetByHand()) {
-                all.onDoubleRun(SingleInstance.staleThaw(this, machine, all.nowNanos()));
+                all.onDoubleRun(SingleInstance.staleResumption(this, machine, all.nowNanos()));
             }
             runOn(machine);
         }
@@ -259,7 +259,7 @@ public final class ModelService {
         record(machine.nodeId());
     }
 
-    /** Ends the service if it runs or is frozen on this machine. {@code how} completes "the service ..." in the timeline. */
+    /** Ends the service if it runs or is paused on this machine. {@code how} completes "the service ..." in the timeline. */
     void endOn(HaMachine machine, String how) {
         if (host == machine) {
             all.note(machine.nodeId(), "no longer runs " + id + ": it " + how);
@@ -268,8 +268,8 @@ public final class ModelService {
             record(0);
         } else if (superseded.remove(machine)) {
             all.note(machine.nodeId(), "no longer runs its outdated " + id + ": it " + how);
-        } else if (frozen.remove(machine) != null) {
-            all.note(machine.nodeId(), "no longer has the frozen " + id + ": it " + how);
+        } else if (paused.remove(machine) != null) {
+            all.note(machine.nodeId(), "no longer has the paused " + id + ": it " + how);
         }
     }
 

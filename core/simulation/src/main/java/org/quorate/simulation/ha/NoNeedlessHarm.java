@@ -69,17 +69,17 @@ final class NoNeedlessHarm {
     }
 
     void onReset(HaMachine machine) {
-        SimulatedMultiplexer multiplexer = machine.multiplexer();
+        SimulatedGuardProcess guardProcess = machine.guardProcess();
         long stallNanos = all.times().stallNanos();
         long stalledNanos = all.contact(machine).stalledNanos();
-        if (multiplexer == null || stalledNanos >= stallNanos) {
+        if (guardProcess == null || stalledNanos >= stallNanos) {
             return;
         }
         Long lostNanos = lockLostNanos.get(machine);
         boolean hasLostLock =
-                multiplexer.hasClients() && lostNanos != null && all.nowNanos() - lostNanos <= AFTERMATH_NANOS;
+                guardProcess.hasClients() && lostNanos != null && all.nowNanos() - lostNanos <= AFTERMATH_NANOS;
         boolean cannotContain =
-                multiplexer.isContaining() && (stalledNanos > SECOND || slowToContain.contains(machine));
+                guardProcess.isContaining() && (stalledNanos > SECOND || slowToContain.contains(machine));
         if (!hasLostLock && !cannotContain) {
             violated(
                     "NoNeedlessReset",
@@ -98,7 +98,7 @@ final class NoNeedlessHarm {
         }
         Contact contact = all.contact(machine);
         boolean cannotEndLease = (all.times().mayUseLocks()
-                        || requireNonNull(machine.multiplexer()).isRetiring())
+                        || requireNonNull(machine.guardProcess()).isRetiring())
                 && contact.withoutRoundNanos() > SECOND;
         if (runningOn(machine) > 0
                 && contact.withoutRenewalNanos() < all.times().toleranceNanos()
@@ -126,16 +126,16 @@ final class NoNeedlessHarm {
 
     /**
      * A node that needs the vote of a QDevice cannot tell whether its files are the newest. After a guard that the operator stops,
-     * nothing would keep a service frozen.
+     * nothing would keep a service paused.
      */
-    void onKillOfFrozen(HaMachine machine, ModelService service) {
-        if (service.canThawOn(machine)
+    void onKillOfPaused(HaMachine machine, ModelService service) {
+        if (service.canResumeOn(machine)
                 && !claimable.contains(machine)
                 && !hasOrders
-                && !requireNonNull(machine.multiplexer()).isRetiring()
+                && !requireNonNull(machine.guardProcess()).isRetiring()
                 && !all.configurations().newest().hasDevice()
                 && !all.hazards().hasOldFiles()) {
-            violated("NoNeedlessStop", machine, "kills the frozen " + service.id(), "nobody could take it over");
+            violated("NoNeedlessStop", machine, "kills the paused " + service.id(), "nobody could take it over");
         }
     }
 

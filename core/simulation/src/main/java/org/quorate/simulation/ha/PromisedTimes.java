@@ -97,7 +97,7 @@ final class PromisedTimes {
                 : shortest() * 300 * MILLI - SECOND + deviceNanos();
     }
 
-    /** Returns for how long the multiplexer can stall without a reset, which is the watchdog's timeout less the time between two feeds. */
+    /** Returns for how long the guard can stall without a reset, which is the watchdog's timeout less the time between two feeds. */
     long stallNanos() {
         return shortest() == PATIENT ? 9 * SECOND : shortest() * 3 / 20 * SECOND - 600 * MILLI;
     }

@@ -15,9 +15,9 @@ final class SimulatedGuardHost implements Guard.Host {
 
     private final HaSimulation all;
     private final HaMachine machine;
-    private final SimulatedMultiplexer process;
+    private final SimulatedGuardProcess process;
 
-    SimulatedGuardHost(HaSimulation all, HaMachine machine, SimulatedMultiplexer process) {
+    SimulatedGuardHost(HaSimulation all, HaMachine machine, SimulatedGuardProcess process) {
         this.all = all;
         this.machine = machine;
         this.process = process;
@@ -38,7 +38,7 @@ final class SimulatedGuardHost implements Guard.Host {
 
     @Override
     public void kill(List<GuardedService> services) {
-        services.forEach(guarded -> all.harm().onKillOfFrozen(machine, all.service(guarded.sid())));
+        services.forEach(guarded -> all.harm().onKillOfPaused(machine, all.service(guarded.sid())));
         begin(services);
     }
 
@@ -58,14 +58,14 @@ final class SimulatedGuardHost implements Guard.Host {
 
     private void finish(List<GuardedService> services) {
         boolean isVerified = true;
-        Set<String> leftFrozen = new HashSet<>();
+        Set<String> leftPaused = new HashSet<>();
         for (GuardedService guarded : services) {
             ModelService service = all.service(guarded.sid());
             if (guarded.onIsolation() == OnIsolation.FREEZE
                     || (guarded.onIsolation() == OnIsolation.AUTO && service.isPausable())) {
-                service.freezeOn(machine);
+                service.pauseOn(machine);
                 if (service.existsOn(machine)) {
-                    leftFrozen.add(guarded.sid());
+                    leftPaused.add(guarded.sid());
                 }
             } else if (guarded.onIsolation() != OnIsolation.RESET) {
                 service.endOn(machine, "was killed by the guard");
@@ -74,15 +74,15 @@ final class SimulatedGuardHost implements Guard.Host {
             }
         }
         if (isVerified) {
-            process.workDone(leftFrozen);
+            process.workDone(leftPaused);
         } else {
             process.later(LOOK_AGAIN_NANOS, () -> finish(services));
         }
     }
 
     @Override
-    public void thaw(List<GuardedService> services) {
-        services.forEach(guarded -> all.service(guarded.sid()).thawOn(machine));
+    public void resume(List<GuardedService> services) {
+        services.forEach(guarded -> all.service(guarded.sid()).resumeOn(machine));
     }
 
     @Override

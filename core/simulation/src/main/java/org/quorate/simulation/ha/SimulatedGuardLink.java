@@ -15,7 +15,7 @@ record SimulatedGuardLink(HaSimulation all, HaMachine machine) implements GuardL
     public Optional<GuardStatus> send(GuardRequest request) {
         SimulatedThread thread = all.threads().current();
         thread.enter(request instanceof GuardRequest.Query ? CallKind.CALL : CallKind.WATCHDOG);
-        SimulatedMultiplexer process = machine.multiplexer();
+        SimulatedGuardProcess process = machine.guardProcess();
         if (process == null) {
             return Optional.empty();
         }

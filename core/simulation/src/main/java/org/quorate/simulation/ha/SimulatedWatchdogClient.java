@@ -5,7 +5,7 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.spi.Watchdog;
 import org.quorate.ha.watchdog.WatchdogProtocol;
 
-/** One daemon's socket to the multiplexer of its machine. */
+/** One daemon's socket to the watchdog-mux of its machine. */
 final class SimulatedWatchdogClient implements Watchdog {
     /** Is told when the daemon opens its watchdog, or closes it cleanly. */
     @FunctionalInterface
@@ -17,7 +17,7 @@ final class SimulatedWatchdogClient implements Watchdog {
     private final SimulatedThreads threads;
     private final int pid;
     private final Listener listener;
-    private @Nullable SimulatedMultiplexer peer;
+    private @Nullable SimulatedGuardProcess peer;
     private int connection;
 
     SimulatedWatchdogClient(HaMachine machine, SimulatedThreads threads, int pid, Listener listener) {
@@ -30,8 +30,8 @@ final class SimulatedWatchdogClient implements Watchdog {
     @Override
     public boolean isAvailable() {
         threads.current().enter(CallKind.CALL);
-        SimulatedMultiplexer multiplexer = machine.multiplexer();
-        return multiplexer != null && multiplexer.acceptsClients();
+        SimulatedGuardProcess guardProcess = machine.guardProcess();
+        return guardProcess != null && guardProcess.acceptsClients();
     }
 
     @Override
@@ -40,12 +40,12 @@ final class SimulatedWatchdogClient implements Watchdog {
         if (peer != null) {
             throw new IllegalStateException("node " + machine.nodeId() + " opens a watchdog that is open");
         }
-        SimulatedMultiplexer multiplexer = machine.multiplexer();
-        if (multiplexer == null || !multiplexer.acceptsClients()) {
+        SimulatedGuardProcess guardProcess = machine.guardProcess();
+        if (guardProcess == null || !guardProcess.acceptsClients()) {
             throw new HaException("unable to open watchdog socket - Connection refused");
         }
-        connection = multiplexer.connect(pid);
-        peer = multiplexer;
+        connection = guardProcess.connect(pid);
+        peer = guardProcess;
         listener.onChange(true);
     }
 

@@ -4,7 +4,7 @@ import org.quorate.simulation.InvariantViolation;
 
 /**
  * No service ever runs on two nodes. {@link ModelService} checks this at every start: an instance counts from the moment at which its
- * start begins until its stop has ended or its machine has lost power. A frozen instance does not run, so a thaw is a start. It must not
+ * start begins until its stop has ended or its machine has lost power. A paused instance does not run, so a resumption is a start. It must not
  * follow a run of another instance, unless the operator has let the files be rolled back by setting the expected votes.
  *
  * <p>No software can keep a suspended machine from continuing its services. They must be contained within a heartbeat and the time of
@@ -13,10 +13,10 @@ import org.quorate.simulation.InvariantViolation;
 final class SingleInstance {
     private SingleInstance() {}
 
-    static InvariantViolation staleThaw(ModelService service, HaMachine machine, long nowNanos) {
+    static InvariantViolation staleResumption(ModelService service, HaMachine machine, long nowNanos) {
         return new InvariantViolation(
                 "SingleInstance",
-                "%s thaws on node %d at %d s, although another instance has run since it was frozen"
+                "%s resumes on node %d at %d s, although another instance has run since it was paused"
                         .formatted(service.id(), machine.nodeId(), nowNanos / HaSimulation.SECOND));
     }
 

@@ -81,10 +81,10 @@ public final class Suspension {
         long nanos = NOTICE_NANOS + Math.min(machine.longestContainmentNanos(), device.timeoutNanos());
         containByNanos = all.nowNanos() + nanos;
         machine.later(nanos, () -> all.services().forEach(service -> service.demandContainedOn(machine)));
-        SimulatedMultiplexer multiplexer = machine.multiplexer();
-        if (multiplexer != null) {
+        SimulatedGuardProcess guardProcess = machine.guardProcess();
+        if (guardProcess != null) {
             // The guard's timer has stopped too, so the managers may run first.
-            machine.later(machine.between(0, (int) LeaseTimes.HEARTBEAT), multiplexer::catchUp);
+            machine.later(machine.between(0, (int) LeaseTimes.HEARTBEAT), guardProcess::catchUp);
         }
     }
 

@@ -1,5 +1,5 @@
 /**
- * The HA stack on the simulated machines: the real resource managers and watchdog multiplexer, models of the watchdog
+ * The HA stack on the simulated machines: the real resource managers and watchdog-mux, models of the watchdog
  * device, of the services and of an operator, and the invariants of high availability.
  */
 @NullMarked

@@ -76,10 +76,10 @@ final class HaScenarioActions {
                 case CRM_RESUMED -> machine.resume(HaMachine.Daemon.CRM);
                 case LRM_PAUSED -> machine.pause(HaMachine.Daemon.LRM);
                 case LRM_RESUMED -> machine.resume(HaMachine.Daemon.LRM);
-                case MUX_KILLED -> machine.killMultiplexer();
-                case MUX_STARTED -> machine.startMultiplexer();
-                case MUX_PAUSED -> machine.setMultiplexerPaused(true);
-                case MUX_RESUMED -> machine.setMultiplexerPaused(false);
+                case MUX_KILLED -> machine.killGuardProcess();
+                case MUX_STARTED -> machine.startGuardProcess();
+                case MUX_PAUSED -> machine.setGuardProcessPaused(true);
+                case MUX_RESUMED -> machine.setGuardProcessPaused(false);
                 case MOUNT_HANGS -> machine.setMountHanging(true);
                 case MOUNT_RESPONDS -> machine.setMountHanging(false);
                 case MAINTENANCE_ON -> ha.operator().setMaintenance(machine, true);

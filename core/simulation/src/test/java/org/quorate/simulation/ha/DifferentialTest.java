@@ -52,7 +52,7 @@ final class DifferentialTest {
     }
 
     @Test
-    void aPausedGuestIsNotThawedJustBeforeItsSickNodeGivesItUp() {
+    void aPausedGuestIsNotResumedJustBeforeItsSickNodeGivesItUp() {
         assertThat(HaScripts.compare("""
                         ha leases
                         service vm:100 on 3 on-isolation freeze
@@ -73,7 +73,7 @@ final class DifferentialTest {
     }
 
     @Test
-    void aMultiplexerThatHangsDuringAShutdownResetsTheNodeUnderBothPolicies() {
+    void aGuardThatHangsDuringAShutdownResetsTheNodeUnderBothPolicies() {
         DifferentialRun.Outcome outcome = HaScripts.compare("""
                 nodes 1
                 ha leases

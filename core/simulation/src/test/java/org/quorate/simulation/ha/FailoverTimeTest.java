@@ -50,7 +50,7 @@ final class FailoverTimeTest {
     private static void assertStatedTimeAndCure(int nodes, int lost) {
         FailoverTime time = withDefaultTimeouts(nodes);
         assertFailoverTakes(time.seconds(), nodes, Map.of(), lost);
-        assertFailoverTakes(SETTING, nodes, time.cure(), lost);
+        assertFailoverTakes(SETTING, nodes, time.recommendedTimeouts(), lost);
     }
 
     @ParameterizedTest
@@ -75,7 +75,7 @@ final class FailoverTimeTest {
     @Test
     @Tag("soak")
     void theCureOf64Nodes() {
-        assertFailoverTakes(SETTING, 64, withDefaultTimeouts(64).cure(), MASTER);
+        assertFailoverTakes(SETTING, 64, withDefaultTimeouts(64).recommendedTimeouts(), MASTER);
     }
 
     @Test

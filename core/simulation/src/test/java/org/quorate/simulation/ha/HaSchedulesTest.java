@@ -60,7 +60,7 @@ final class HaSchedulesTest {
 
     /** The master would power off a node that cannot reset itself, if it took the wait for a surrender. */
     @Test
-    void aNodeWhoseThawWaitsForItsManagerIsNotFenced() {
+    void aNodeWhoseResumptionWaitsForItsManagerIsNotFenced() {
         assertThat(HaScripts.notes("""
                         ha leases
                         service systemd:web.service on 3
@@ -71,7 +71,7 @@ final class HaSchedulesTest {
                         at 125s start 3
                         duration 150s
                         """))
-                .contains("thaws systemd:web.service")
+                .contains("resumes systemd:web.service")
                 .noneMatch(note -> note.contains("'fence'"));
     }
 

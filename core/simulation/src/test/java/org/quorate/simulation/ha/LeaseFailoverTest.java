@@ -29,7 +29,7 @@ final class LeaseFailoverTest {
             quorum device.net.algorithm: ffsplit
             """;
 
-    /** Declares a guest that is killed and a unit that is frozen, with a failover time of 20 s. */
+    /** Declares a guest that is killed and a unit that is paused, with a failover time of 20 s. */
     private static String servicesOn(int node) {
         return patientServicesOn(node) + "at 0s failover-time 20\n";
     }
@@ -92,7 +92,7 @@ final class LeaseFailoverTest {
     }
 
     @Test
-    void afterAnOutageOfTheWholeNetworkFrozenServicesContinueAndKilledOnesStartAgain() {
+    void afterAnOutageOfTheWholeNetworkPausedServicesContinueAndKilledOnesStartAgain() {
         HaSimulation ha = HaScripts.run(servicesOn(3) + """
                 at 40s cut
                 at 160s heal

@@ -31,7 +31,7 @@ final class Cluster {
     /**
      * Draws a cluster.
      *
-     * @param isPlain whether it has no QDevice, services that are frozen, and watchdogs that take any timeout
+     * @param isPlain whether it has no QDevice, services that are paused, and watchdogs that take any timeout
      */
     Cluster(Timeline time, boolean isPlain) {
         this.time = time;

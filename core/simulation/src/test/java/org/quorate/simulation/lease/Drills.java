@@ -93,7 +93,7 @@ final class Drills {
         isolate(List.of(victim), victim.failoverSeconds * 700);
         time.advance(5_000);
         if (victim.containments != 1 || !cluster.runsAllServices()) {
-            throw new Violation("Resumption", "the guard has not frozen its services once and thawed them");
+            throw new Violation("Resumption", "the guard has not paused its services once and resumed them");
         }
     }
 

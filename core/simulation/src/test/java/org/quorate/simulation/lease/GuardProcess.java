@@ -283,7 +283,7 @@ final class GuardProcess implements Guard.Host {
                     node.restartLrm(time.between(100, 2_000));
                     services.forEach(each -> node.cluster.services.stop(each.sid(), node.id));
                     guard.workDone(services.stream()
-                            .filter(each -> each.onIsolation().mayFreeze())
+                            .filter(each -> each.onIsolation().mayPause())
                             .map(GuardedService::sid)
                             .collect(Collectors.toSet()));
                 }));
@@ -295,7 +295,7 @@ final class GuardProcess implements Guard.Host {
     }
 
     @Override
-    public void thaw(List<GuardedService> services) {
+    public void resume(List<GuardedService> services) {
         services.forEach(each -> node.cluster.services.start(each.sid(), node.id));
     }
 

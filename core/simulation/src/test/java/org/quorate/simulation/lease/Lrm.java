@@ -95,7 +95,7 @@ final class Lrm {
         });
     }
 
-    /** The guard may thaw contained services before the request arrives. */
+    /** The guard may resume contained services before the request arrives. */
     private void release(GuardStatus guard) {
         if (guard.isContained()) {
             after(time.between(0, 3_000), () -> ask(new GuardRequest.Discard(), _ -> nextRound()));

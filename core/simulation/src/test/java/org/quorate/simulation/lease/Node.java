@@ -61,7 +61,8 @@ final class Node {
     }
 
     GuardConfig config() {
-        int seconds = isLegacy && LeaseTimes.isPatient(failoverSeconds) ? LEGACY_FAILOVER_SECONDS : failoverSeconds;
+        int seconds =
+                isLegacy && LeaseTimes.hasProxmoxTiming(failoverSeconds) ? LEGACY_FAILOVER_SECONDS : failoverSeconds;
         return new GuardConfig(id, cluster.roster, seconds, 5413, "key", true);
     }
 

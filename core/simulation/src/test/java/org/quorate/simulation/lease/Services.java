@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Knows where each service really runs. A frozen service does not run. */
+/** Knows where each service really runs. A paused service does not run. */
 final class Services {
     private final Timeline time;
     private final Map<String, Integer> places = new HashMap<>();

@@ -14,7 +14,7 @@ import org.quorate.ha.spi.ResourceDriver;
  * Runs the CRM and the LRM of one node, each on its own thread. It reaches the outside only through their environments,
  * so it needs neither root nor systemd.
  *
- * <p>The CRM always ends last, because the LRM needs a master to freeze or move its services. If either fails, the other
+ * <p>The CRM always ends last, because the LRM needs a master to move its services or set their state. If either fails, the other
  * is asked to end, and the watchdog of the failed one stays as it was: if it is open, the node is reset.
  */
 public final class HaDaemon {

@@ -221,7 +221,7 @@ public final class HaMain {
             isMachineGoingDown = transition != SystemTransition.NONE;
             return switch (transition) {
                 case NONE ->
-                    ManagerJobs.comesBackToGuard(Systemctl.LOCAL, Files.exists(UPGRADING))
+                    ManagerJobs.isRestartUnderSameGuard(Systemctl.LOCAL, Files.exists(UPGRADING))
                             ? ExitReason.DETACH
                             : ExitReason.RESTART;
                 case SHUTDOWN -> ExitReason.SHUTDOWN;

@@ -64,7 +64,7 @@ final class CertificateEnrollmentHandler implements QnetConnection.Receiver {
             CertificateEnrollment enrollment = CertificateEnrollment.decode(message);
             if (!connection.isCertifiedAs(enrollment.cluster())
                     && !authority.redeem(enrollment.cluster(), enrollment.secret())) {
-                refuse("the invitation has expired or has been used; run 'quorate qnetd invite' again");
+                refuse("the join token has expired or has been used; run 'quorate qnetd invite' again");
                 return;
             }
             connection.send(QnetMessageFraming.message(

@@ -236,7 +236,7 @@ record HaPanel(
             case "request_start" -> "starting";
             case "request_stop" -> "stopping";
             case "migrate", "relocate", "request_start_balance" -> "moving to " + service.target();
-            case "freeze" -> "frozen";
+            case "freeze" -> "unmanaged (freeze)";
             case "fence" -> "waiting for fencing";
             case "recovery" -> "no recovery node";
             default -> service.state();

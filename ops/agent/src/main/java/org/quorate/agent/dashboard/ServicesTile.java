@@ -45,7 +45,7 @@ final class ServicesTile {
                 - deviating.stream()
                         .filter(each -> each.state().equals("started"))
                         .count();
-        // A frozen service is not monitored, and a virtual machine keeps running while it migrates.
+        // A service in the state freeze is not monitored, and a virtual machine keeps running while it migrates.
         boolean isSure = deviating.stream()
                 .noneMatch(each -> level(ha, each) == StatusLevel.UNKNOWN
                         || List.of("freeze", "migrate").contains(each.state()));

@@ -54,7 +54,7 @@ class HaActionTest {
             ha-move sid=100 node=n3           | vm:100: move from n1 to n3 | crm_commands  | migrate vm:100 n3
             ha-move sid=ct:101 node=n3        | ct:101: move from n2 to n3 | crm_commands  | relocate ct:101 n3
             ha-maintenance node=n2 verb=begin | ct:101: move from n2 to n3 | crm_commands  | enable-node-maintenance n2
-            ha-disarm resource-mode=freeze    | ct:101: freeze on n2       | crm_commands  | disarm-ha freeze
+            ha-disarm resource-mode=freeze    | ct:101: leave unmanaged on n2 | crm_commands  | disarm-ha freeze
             """)
     void thePreviewForecastsAndOnlyTheConfirmationWrites(String request, String effect, String file, String line)
             throws IOException {

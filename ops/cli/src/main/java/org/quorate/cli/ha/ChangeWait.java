@@ -9,10 +9,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.management.OperationException;
@@ -159,7 +159,7 @@ final class ChangeWait {
     /** A service that is disabled in the error state has the state {@code stopped} before its node has stopped it. */
     private static boolean isStopped(HaSnapshot now, ServiceEntry entry) {
         return entry.state == ServiceState.STOPPED
-                && (entry.custody != Custody.LRM || hasResult(now, entry, JobResult.SUCCESS));
+                && (entry.runState != RunState.LRM || hasResult(now, entry, JobResult.SUCCESS));
     }
 
     /** The entry of a service whose node has died says that it runs, until the fencing begins. */

@@ -14,7 +14,7 @@ import org.quorate.ha.HaTimes;
 import org.quorate.ha.spi.Watchdog;
 
 /**
- * The watchdog of one HA daemon of a local node. It stands for the multiplexer and the device, and its reset kills the node's processes.
+ * The watchdog of one HA daemon of a local node. It stands for the guard and the device, and its reset kills the node's processes.
  * It is a process of its own, so that it also fires if the daemon is stopped or killed.
  */
 final class EmulatedWatchdog implements Watchdog {

@@ -244,7 +244,7 @@ final class HaCommandLineTest {
     }
 
     @Test
-    void aDryRunOfConfirmOffRecoversFrozenServicesUnlessHaIsDisarmed() throws IOException {
+    void aDryRunOfConfirmOffRecoversUnmanagedServicesUnlessHaIsDisarmed() throws IOException {
         cluster.runWebAndDatabase();
         cluster.setMembers(true, false);
         cluster.write("nodes/node3/lrm_status", "{\"state\": \"active\", \"mode\": \"restart\", \"timestamp\": 1}");

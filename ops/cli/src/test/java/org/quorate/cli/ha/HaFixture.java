@@ -22,13 +22,13 @@ import java.util.regex.Pattern;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.spi.LoadFigures;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.store.PveStore;
@@ -111,7 +111,7 @@ public final class HaFixture {
         Map.of(WEB, "node1", DB, "node3").forEach((sid, node) -> {
             ServiceEntry entry = new ServiceEntry(ServiceState.STARTED, node, "uid-" + node);
             entry.running = true;
-            entry.custody = Custody.LRM;
+            entry.runState = RunState.LRM;
             status.services.put(sid, entry);
         });
         write(PveStore.MANAGER_STATUS, ManagerStatusJson.format(status));

@@ -300,6 +300,6 @@ class HaLeaseCommandsTest {
     void theDefaultContainmentCanBeSetAndIsExplained() throws IOException {
         lease("node1", NOW, false);
         cluster.output("set " + WEB + " --on-isolation auto");
-        assertThat(cluster.output("explain " + WEB)).contains("it is frozen, and killed unless");
+        assertThat(cluster.output("explain " + WEB)).contains("it is paused, and killed unless");
     }
 }

@@ -50,7 +50,7 @@ class HaServiceOptionsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             add ip:10.0.0.5/24 | without a prefix length
             add ip:fd00:0::5 | write the address as fd00::5
-            add ip:10.0.0.5 --on-isolation freeze | only a unit or a guest can be frozen
+            add ip:10.0.0.5 --on-isolation freeze | only a unit or a guest can be paused
             add ip:10.0.0.5 --params a=b | only resources of the type ocf have it
             add ocf:data | needs --agent
             add ocf:data --agent heartbeat:Missing | /usr/lib/ocf/resource.d/heartbeat/Missing is not an executable file
@@ -84,7 +84,7 @@ class HaServiceOptionsTest {
     }
 
     @Test
-    void aPrerequisiteCannotBeRemovedOrCloseACycleOrEndAFreeze() {
+    void aPrerequisiteCannotBeRemovedOrCloseACycleOrRuleOutAPause() {
         cluster.output("set " + DB + " --on-isolation freeze");
         cluster.output("set " + WEB + " --after " + DB + " --on-isolation freeze");
 
@@ -97,7 +97,7 @@ class HaServiceOptionsTest {
     }
 
     @Test
-    void aUnitWithOpenSharedStorageIsFrozenOnlyIfTheStorageIsFenced() throws IOException {
+    void aUnitWithOpenSharedStorageIsPausedOnlyIfTheStorageIsFenced() throws IOException {
         cluster.openSharedStorage = Optional.of("/srv (nfs4)");
         for (String command : new String[] {"add systemd:new.service", "set " + WEB}) {
             assertThat(cluster.refusal(command + " --on-isolation freeze")).contains("shared storage /srv (nfs4)");
@@ -112,7 +112,7 @@ class HaServiceOptionsTest {
     }
 
     @Test
-    void aGuestWithASharedDiskIsNotFrozenWhereverItRuns() throws IOException {
+    void aGuestWithASharedDiskIsNotPausedWhereverItRuns() throws IOException {
         cluster.write("storage.cfg", "rbd: ceph\n\nlvm: san\n\tshared 1\n\nlvm: own\n\nnfs: images\n");
         cluster.write("nodes/node2/qemu-server/103.conf", "scsi0: own:vm-103-disk-0\nscsi1: ceph:vm-103-disk-1\n");
         cluster.write("nodes/node1/lxc/200.conf", "rootfs: san:vm-200-disk-0,size=8G\n");

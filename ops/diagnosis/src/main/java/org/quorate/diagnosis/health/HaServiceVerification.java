@@ -54,7 +54,7 @@ public final class HaServiceVerification {
         }
         if (service.state().equals("fence") || (!service.node().isEmpty() && ha.isAbsent(service.node()))) {
             String remedy = service.state().equals("freeze")
-                    ? ", and stays frozen until that node is back, or is powered off and 'ha-manager confirm-off' says so"
+                    ? ", and stays unmanaged until that node is back, or is powered off and 'ha-manager confirm-off' says so"
                     : "";
             return isWanted
                     ? Optional.of(new Deviation(

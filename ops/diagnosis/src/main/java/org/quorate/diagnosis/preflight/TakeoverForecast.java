@@ -97,7 +97,7 @@ record TakeoverForecast(HaOverview ha, HaClusterState.Node lost) {
             return Math.max(lockMs, noticedMs + HaTimes.FENCE_DELAY + 2 * HaTimes.ROUND);
         }
         long takeoverMs = 1000 * ha.failoverTime().orElseThrow().seconds();
-        if (LeaseTimes.isPatient(leases.failoverSeconds())) {
+        if (LeaseTimes.hasProxmoxTiming(leases.failoverSeconds())) {
             takeoverMs = isTwoNode() ? evictionMs + lockMs : takeoverMs;
         } else if (!ring().settings().hasDevice() && !ha.silentPeersOf(lost).isEmpty()) {
             takeoverMs = 1000L * leases.failoverSeconds() + evictionMs + 2 * HaTimes.ROUND;

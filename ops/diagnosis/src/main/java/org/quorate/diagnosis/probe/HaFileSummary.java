@@ -34,7 +34,6 @@ import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.config.ServiceOptions;
 import org.quorate.ha.config.StartOrder;
 import org.quorate.ha.placement.RuleChecks;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
@@ -49,6 +48,7 @@ import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.store.ConfigurationReader;
@@ -154,7 +154,7 @@ final class HaFileSummary {
             return "";
         }
         return guard.lease() == null
-                ? "its LRM cannot connect to the watchdog multiplexer"
+                ? "its LRM cannot connect to the guard"
                 : "its guard runs without a watchdog device";
     }
 
@@ -219,7 +219,7 @@ final class HaFileSummary {
             return null;
         }
         Map<String, String> storage = new TreeMap<>();
-        lease.frozenOnSharedStorage().entrySet().stream()
+        lease.pausableOnSharedStorage().entrySet().stream()
                 .limit(MAX_PROBLEMS)
                 .forEach(each -> storage.put(each.getKey(), each.getValue()));
         return new HaGuardFacts(
@@ -266,7 +266,7 @@ final class HaFileSummary {
                 failures(resource.sid(), entry == null ? "" : entry.node),
                 entry == null ? List.of() : entry.failedNodes,
                 entry != null && entry.isFailing,
-                entry != null && entry.custody == Custody.PROBING && manager.fencing != null
+                entry != null && entry.runState == RunState.PROBING && manager.fencing != null
                         ? List.copyOf(manager.fencing.unprobed())
                         : List.of());
     }

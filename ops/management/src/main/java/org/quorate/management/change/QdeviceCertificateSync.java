@@ -16,7 +16,7 @@ import org.quorate.management.spi.QdeviceCertificates;
 import org.quorate.qdevice.daemons.certificates.QnetdInvitation;
 
 /**
- * Keeps a node in sync with a QDevice that was set up by invitation. The certificates are stored in {@code /etc/pve},
+ * Keeps a node in sync with a QDevice that was set up with a join token. The certificates are stored in {@code /etc/pve},
  * and each node updates its NSS stores and its corosync-qdevice service to match them.
  */
 public final class QdeviceCertificateSync {

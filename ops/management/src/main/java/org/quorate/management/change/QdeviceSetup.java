@@ -58,7 +58,7 @@ public final class QdeviceSetup {
     static final Path REMOVING = StandardPaths.PMXCFS_STATE.resolve("qdevice-removing");
 
     /**
-     * The content of {@link #REMOVING} for a QDevice that was set up by invitation. The other nodes stop such a QDevice
+     * The content of {@link #REMOVING} for a QDevice that was set up with a join token. The other nodes stop such a QDevice
      * by themselves.
      */
     private static final String SHARED = "shared";
@@ -146,7 +146,7 @@ public final class QdeviceSetup {
             if (etcPve.conf().version() != conf.version()) {
                 throw new OperationException("corosync.conf was changed in the meantime; run the command again");
             }
-            // The edit is tried on a copy first, so that a rejected edit does not use up the invitation.
+            // The edit is tried on a copy first, so that a rejected edit does not use up the join token.
             CorosyncConfTransaction.Edit edit = next -> next.addServer(
                     invitation.server().host(), invitation.server().port(), isSecond, "required");
             edit.apply(etcPve.conf());
@@ -175,10 +175,10 @@ public final class QdeviceSetup {
     private QnetdInvitation invitation() throws IOException {
         QnetdInvitation read = QnetdInvitation.parse(
                 validatedParameters.text("invite").equals("-")
-                        ? operator.password("Please paste the invitation: ")
+                        ? operator.password("Please paste the join token: ")
                         : validatedParameters.text("invite"));
         if (!read.cluster().equals(cluster())) {
-            throw new OperationException("the invitation is for cluster '" + read.cluster()
+            throw new OperationException("the join token is for cluster '" + read.cluster()
                     + "'; run 'quorate qnetd invite " + cluster() + "'");
         }
         return validatedParameters.has("address")

@@ -109,7 +109,7 @@ public final class DryRunForecast {
             case "started" ->
                 moves ? move : (change.fromState().equals("started") ? "keep on " : "start on ") + change.toNode();
             case "stopped" -> moves ? move + ", stopped" : "stop on " + change.toNode();
-            case "freeze" -> "freeze on " + change.toNode();
+            case "freeze" -> "leave unmanaged on " + change.toNode();
             case "recovery" -> "find no node on which to recover it";
             default -> "wait in the state " + change.toState() + " on " + change.toNode();
         };

@@ -5,8 +5,8 @@ import java.util.TreeSet;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Resources;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 
 /** The managed services, and the nodes to which the master has assigned them. */
@@ -53,8 +53,8 @@ public record HaAssignments(Resources resources, ManagerStatus status) {
         return switch (entry.state) {
             case RECOVERY -> true;
             case STOPPED -> !isWanted;
-            // Proxmox's master does not record what a service did before it was frozen.
-            case FREEZE -> !isWanted && (status.fencing == null || entry.custody == Custody.STOPPED);
+            // Proxmox's master does not record what a service did before it got this state.
+            case FREEZE -> !isWanted && (status.fencing == null || entry.runState == RunState.STOPPED);
             default -> false;
         };
     }

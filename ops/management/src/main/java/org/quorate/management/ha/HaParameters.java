@@ -69,7 +69,7 @@ final class HaParameters {
             ParameterSchema.NONE.optional("type", RULE_TYPE).optional("resource", SID);
 
     static final ParameterSchema RESOURCE =
-            withResourceOptions(OF_SID).flag(FreezeCheck.OVERRIDE).optional("type", RESOURCE_TYPE);
+            withResourceOptions(OF_SID).flag(PauseStorageCheck.OVERRIDE).optional("type", RESOURCE_TYPE);
 
     static final ParameterSchema RULE = OF_RULE.required("type", RULE_TYPE)
             .optional("affinity", ParameterFormat.oneOf(List.of("positive", "negative")))

@@ -49,7 +49,7 @@ public final class HaPreconditions {
         }
     }
 
-    /** Requires that a running node has no service. Even a stopped one would be frozen with the node's manager, and wait for it forever. */
+    /** Requires that a running node has no service. Even a stopped one would wait forever for the node's manager to return. */
     public void requireEvacuated(String node) throws IOException {
         check(files -> {
             HaAssignments assignments = files.assignments();

@@ -44,7 +44,7 @@ record OptionOperations(HaFiles files, OperatorConsole console) {
             }
             files.store.write(changed);
             ClusterOptions options = ClusterOptions.of(changed);
-            if (parameters.has("failover-time") && options.usesLeases() && !options.isPatient()) {
+            if (parameters.has("failover-time") && options.usesLeases() && !options.hasProxmoxTiming()) {
                 console.warn(cost(options.failoverSeconds()));
             }
             if (parameters.has("failover-time")) {

@@ -87,13 +87,13 @@ record OptionsExplanation(HaSnapshot snapshot, Resource resource) {
         StartOrder order = snapshot.resources().order();
         return "If its node is isolated, "
                 + switch (order.onIsolation(resource.sid())) {
-                    case FREEZE -> "it is frozen, and continues unless another node has taken it over.";
+                    case FREEZE -> "it is paused, and continues unless another node has taken it over.";
                     case AUTO ->
-                        "it is frozen, and killed unless the guard can show that nothing of it can still reach shared storage.";
+                        "it is paused, and killed unless the guard can show that nothing of it can still reach shared storage.";
                     case RESET -> "the node is reset.";
                     case KILL ->
                         resource.options().onIsolation() == OnIsolation.FREEZE
-                                ? "it is killed, because a prerequisite cannot be frozen."
+                                ? "it is killed, because a prerequisite cannot be paused."
                                 : "it is killed.";
                 };
     }

@@ -66,7 +66,7 @@ record ServiceChecks(HaFiles files, HaHost host) {
             requireCurrentManagers("the property '" + given.getFirst() + "'");
         }
         files.requireKnownProperties(parameters);
-        new FreezeCheck(files, host).check(sid, parameters);
+        new PauseStorageCheck(files, host).check(sid, parameters);
     }
 
     private static void requireApplicable(String sid, String key) {

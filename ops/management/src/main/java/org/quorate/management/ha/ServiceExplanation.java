@@ -11,11 +11,11 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.Disarm;
 import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.management.peer.ApiJson;
 
@@ -133,7 +133,7 @@ final class ServiceExplanation {
     }
 
     private String ofEntry(Resource resource, ServiceEntry entry) {
-        if (entry.custody == Custody.PROBING) {
+        if (entry.runState == RunState.PROBING) {
             reasons.add("The master first asks every node whether it already runs the service.");
             Optional.ofNullable(snapshot.status().fencing)
                     .ifPresent(report ->
@@ -155,11 +155,11 @@ final class ServiceExplanation {
                                         + " to start it.");
             case FREEZE ->
                 because(
-                        "is frozen on " + entry.node,
+                        "is unmanaged (state freeze) on " + entry.node,
                         snapshot.status().disarm != null
                                 ? "It keeps its state while HA is disarmed."
                                 : "The LRM of " + entry.node
-                                        + " is restarting, or the node was shut down with a policy that freezes services."
+                                        + " is restarting, or the node was shut down with a policy that keeps its services there."
                                         + " It resumes when that LRM is active again. It is recovered only if you power the node off and run"
                                         + " 'ha-manager confirm-off " + entry.node + "'.");
             case FENCE -> because("waits until " + entry.node + " is fenced", fencing(entry.node));

@@ -21,10 +21,10 @@ record StartOrderChecks(HaFiles files, Resources before, Resources after) {
             checkRules(sid);
         }
         for (String each : after.bySid().keySet()) {
-            if (cannotFreeze(after, each) && !cannotFreeze(before, each)) {
+            if (cannotPause(after, each) && !cannotPause(before, each)) {
                 throw new HaException("'" + each + "' can have on-isolation freeze only if each of its prerequisites ("
                         + String.join(", ", after.order().prerequisites(each))
-                        + ") is an address or is frozen too; give it on-isolation auto or kill");
+                        + ") is an address or is paused too; give it on-isolation auto or kill");
             }
         }
     }
@@ -67,7 +67,7 @@ record StartOrderChecks(HaFiles files, Resources before, Resources after) {
                         + String.join("; ", new LinkedHashSet<>(reasons)));
     }
 
-    private static boolean cannotFreeze(Resources resources, String sid) {
+    private static boolean cannotPause(Resources resources, String sid) {
         Resource resource = resources.bySid().get(sid);
         return resource != null
                 && resource.options().onIsolation() == OnIsolation.FREEZE

@@ -115,20 +115,20 @@ public final class JoinClient {
                     : new OperationException("401 authentication failure: "
                             + (joinToken == null
                                     ? "wrong root password for " + host
-                                    : "the invitation has expired or has been used; run 'pvecm invite' again"));
+                                    : "the join token has expired or has been used; run 'pvecm invite' again"));
         }
         operator.print("Login succeeded.");
         return peer;
     }
 
     /**
-     * Reads the invitation. With {@code -} it prompts for it, because every user of the machine can read a command
+     * Reads the join token. With {@code -} it prompts for it, because every user of the machine can read a command
      * line.
      */
     private JoinToken invitation() throws IOException {
         return JoinToken.parse(
                 validatedParameters.text("invite").equals("-")
-                        ? operator.password("Please paste the invitation: ").strip()
+                        ? operator.password("Please paste the join token: ").strip()
                         : validatedParameters.text("invite"));
     }
 

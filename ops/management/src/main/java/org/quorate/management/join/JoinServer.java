@@ -210,7 +210,7 @@ public final class JoinServer {
         if (abandoned(name).filter(earlier -> earlier.isWithoutVotes(conf)).isPresent()) {
             conf.remove(name);
         }
-        // This does not depend on 'force', with which an invitation could take the votes and the addresses of a member.
+        // This does not depend on 'force', with which a join token could take the votes and the addresses of a member.
         if (conf.node(name).isPresent()) {
             throw new OperationException(OperationException.Code.NODE_EXISTS, "can't add existing node '" + name + "'");
         }

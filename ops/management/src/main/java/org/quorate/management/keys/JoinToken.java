@@ -30,7 +30,7 @@ public record JoinToken(String host, String fingerprint, String secret) {
     private static final String REALM = "@invitation";
     private static final String PREFIX = "quorate1.";
 
-    /** Issues an invitation to join through this node. */
+    /** Issues a token for joining through this node. */
     public static JoinToken issue(ManagedHost managedHost, Duration life) throws IOException {
         StagedAuthkey.requireNoRotation(managedHost.etcPve().requireCluster());
         if (!managedHost.etcPve().isQuorate()
@@ -39,7 +39,7 @@ public record JoinToken(String host, String fingerprint, String secret) {
             throw new OperationException(
                     "cluster not ready - no quorum?\nTo replace the other node, run 'pvecm replace "
                             + managedHost.address()
-                            + "' on the new machine. That needs root's password, but no invitation.");
+                            + "' on the new machine. That needs root's password, but no join token.");
         }
         managedHost.etcPve().requireWritable();
         for (Path old : managedHost.files().filesBelow(DIRECTORY)) {
@@ -76,7 +76,7 @@ public record JoinToken(String host, String fingerprint, String secret) {
         // The token holds a 32-byte fingerprint, a 16-byte secret, and an address of 4 or 16 bytes.
         if (!text.matches(Pattern.quote(PREFIX) + "([\\w-]{70}|[\\w-]{86})")) {
             throw new OperationException(
-                    "this invitation is invalid or incomplete; copy the whole join token that 'pvecm invite' prints");
+                    "this join token is invalid or incomplete; copy the whole token that 'pvecm invite' prints");
         }
         byte[] bytes = Base64.getUrlDecoder().decode(text.substring(PREFIX.length()));
         return new JoinToken(
@@ -94,7 +94,7 @@ public record JoinToken(String host, String fingerprint, String secret) {
         return user.matches("[0-9a-f]{64}" + REALM);
     }
 
-    /** Returns whether the invitation exists and has not expired. */
+    /** Returns whether the join token exists and has not expired. */
     public static boolean isOpen(ManagedHost managedHost, String user) throws IOException {
         String end = isUser(user) ? managedHost.files().text(file(user)).split(" ")[0] : "";
         return end.matches("[0-9]{1,18}") && managedHost.time().instant().getEpochSecond() < Long.parseLong(end);
@@ -110,7 +110,7 @@ public record JoinToken(String host, String fingerprint, String secret) {
     }
 
     /**
-     * Binds the invitation to one node, which may retry with it. Does nothing if the user is not that of an invitation.
+     * Binds the join token to one node, which may retry with it. Does nothing if the user is not that of a join token.
      */
     public static void claim(ManagedHost managedHost, String user, String node) throws IOException {
         if (isUser(user)) {
@@ -118,13 +118,13 @@ public record JoinToken(String host, String fingerprint, String secret) {
             if (!isOpen(managedHost, user) || (words.length > 1 && !words[1].equals(node))) {
                 throw new OperationException(
                         OperationException.Kind.FORBIDDEN,
-                        "the invitation has expired, or another node has used it; run 'pvecm invite' again");
+                        "the join token has expired, or another node has used it; run 'pvecm invite' again");
             }
             managedHost.etcPve().write(file(user), words[0] + ' ' + node);
         }
     }
 
-    /** Deletes the invitation after the node has joined. */
+    /** Deletes the join token after the node has joined. */
     public static void spend(ManagedHost managedHost, String user) throws IOException {
         if (isUser(user)) {
             managedHost.files().deleteIfExists(file(user));

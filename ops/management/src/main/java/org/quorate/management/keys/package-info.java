@@ -1,4 +1,4 @@
-/** Certificates, ssh keys, tickets and invitations. */
+/** Certificates, ssh keys, tickets and join tokens. */
 @NullMarked
 package org.quorate.management.keys;
 

@@ -8,14 +8,14 @@ import org.quorate.qdevice.daemons.certificates.SshCertificateSetup;
 /** The NSS certificate stores of a machine's QDevice, and the two ways to get their content from qnetd. */
 public interface QdeviceCertificates {
     /**
-     * What qnetd hands out for an invitation.
+     * What qnetd hands out for a join token.
      *
      * @param authority the certificate of its CA in DER
      * @param identity the key and certificate of the cluster in PKCS #12
      */
     record Credentials(byte[] authority, byte[] identity) {}
 
-    /** Redeems an invitation, which can be done only once. */
+    /** Redeems a join token, which can be done only once. */
     Credentials redeem(QnetdInvitation invitation) throws IOException;
 
     /**

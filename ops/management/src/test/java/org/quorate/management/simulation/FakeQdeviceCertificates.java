@@ -8,12 +8,12 @@ import org.quorate.management.spi.QdeviceCertificates;
 import org.quorate.qdevice.daemons.certificates.QnetdInvitation;
 import org.quorate.qdevice.daemons.certificates.SshCertificateSetup;
 
-/** The certificate store of a simulated QDevice is one file. qnetd redeems each invitation once. */
+/** The certificate store of a simulated QDevice is one file. qnetd redeems each join token once. */
 record FakeQdeviceCertificates(FakeNode node) implements QdeviceCertificates {
     @Override
     public Credentials redeem(QnetdInvitation invitation) throws IOException {
         if (!node.cluster.qnetdInvitations.remove(invitation.secret())) {
-            throw new IOException("the invitation has been used");
+            throw new IOException("the join token has been used");
         }
         return new Credentials("authority".getBytes(UTF_8), "identity".getBytes(UTF_8));
     }

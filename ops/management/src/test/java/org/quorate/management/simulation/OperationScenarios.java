@@ -128,7 +128,7 @@ final class OperationScenarios {
                                 "a",
                                 add("b", "force", "1"))
                         .endingByItself(),
-                OperationScenario.of("add by invitation", invited, "a", add("c", "invite", joinToken.text()))
+                OperationScenario.of("add by join token", invited, "a", add("c", "invite", joinToken.text()))
                         .endingByItself()
                         .mayLeave(on(
                                 "a",

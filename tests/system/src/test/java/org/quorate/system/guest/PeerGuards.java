@@ -127,8 +127,8 @@ final class PeerGuards implements Guard.Host {
     }
 
     @Override
-    public void thaw(List<GuardedService> services) {
-        throw new IllegalStateException("a peer has no services to thaw");
+    public void resume(List<GuardedService> services) {
+        throw new IllegalStateException("a peer has no services to resume");
     }
 
     @Override

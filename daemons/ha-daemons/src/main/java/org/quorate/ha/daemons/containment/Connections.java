@@ -36,7 +36,7 @@ final class Connections {
     }
 
     /**
-     * Aborts those connections of a frozen service that it must not keep while it is paused, or all of them if there are many.
+     * Aborts those connections of a service that it must not keep while it is paused, or all of them if there are many.
      *
      * @param sockets the inodes of its TCP sockets
      * @throws IOException if one remains

@@ -42,20 +42,20 @@ final class Containment {
     private final Consumer<String> log;
     private final boolean isIsolation;
 
-    /** Whether each service with {@code on-isolation auto} stays frozen. A later attempt must not spare one that is half killed. */
-    private final Map<String, Boolean> staysFrozen = new HashMap<>();
+    /** Whether each service with {@code on-isolation auto} stays paused. A later attempt must not spare one that is half killed. */
+    private final Map<String, Boolean> staysPaused = new HashMap<>();
 
-    private List<ServiceProcesses> frozen = List.of();
+    private List<ServiceProcesses> paused = List.of();
     private boolean mustKillManager;
     private String needsReset = "";
 
     /**
      * Prepares the order.
      *
-     * @param isIsolation whether the lease is running out; otherwise frozen services are killed after the node has returned
+     * @param isIsolation whether the lease is running out; otherwise paused services are killed after the node has returned
      * @param canReset whether the node has a watchdog, without which {@code reset} counts as {@code kill}
      * @param progress receives what is about to be awaited
-     * @param log receives what happens to a frozen service, and why
+     * @param log receives what happens to a paused service, and why
      */
     Containment(
             List<GuardedService> services,
@@ -104,15 +104,15 @@ final class Containment {
             group.freeze();
         }
         decide(running);
-        frozen = running.stream().filter(this::isSpared).toList();
-        List<ServiceProcesses> doomed =
-                running.stream().filter(each -> !isSpared(each)).toList();
-        doomed.forEach(each -> noteKilled(each.service()));
-        disconnect(Stream.concat(groupsOf(doomed).stream(), tasks.stream()).toList());
+        paused = running.stream().filter(this::remainsPaused).toList();
+        List<ServiceProcesses> toKill =
+                running.stream().filter(each -> !remainsPaused(each)).toList();
+        toKill.forEach(each -> noteKilled(each.service()));
+        disconnect(Stream.concat(groupsOf(toKill).stream(), tasks.stream()).toList());
         park();
-        stop(doomed);
+        stop(toKill);
         GuestTaskGroup.kill(tasks);
-        verify(doomed);
+        verify(toKill);
         if (isIsolation && canReset) {
             escapes.requireNone(groupsOf(all));
         }
@@ -120,7 +120,7 @@ final class Containment {
         long others = services.stream()
                         .filter(each -> !ResourceType.Trait.STATELESS.appliesTo(each.sid()))
                         .count()
-                - frozen.stream()
+                - paused.stream()
                         .filter(each -> each.service().onIsolation() == OnIsolation.FREEZE)
                         .count();
         if (isIsolation && others > 0) {
@@ -130,18 +130,18 @@ final class Containment {
         }
     }
 
-    /** Returns the ids of the services that the last attempt has left frozen. */
-    Set<String> leftFrozen() {
-        return frozen.stream().map(each -> each.service().sid()).collect(Collectors.toSet());
+    /** Returns the ids of the services that the last attempt has left paused. */
+    Set<String> leftPaused() {
+        return paused.stream().map(each -> each.service().sid()).collect(Collectors.toSet());
     }
 
     private void decide(List<ServiceProcesses> running) {
         List<ServiceProcesses> undecided = running.stream()
                 .filter(each -> !isIsolation || each.service().onIsolation() == OnIsolation.AUTO)
-                .filter(each -> !staysFrozen.containsKey(each.service().sid()))
+                .filter(each -> !staysPaused.containsKey(each.service().sid()))
                 .toList();
         if (!isIsolation) {
-            undecided.forEach(each -> doom(each.service(), "it may have run elsewhere"));
+            undecided.forEach(each -> markForKill(each.service(), "it may have run elsewhere"));
             return;
         }
         Map<String, String> obstacles = new PauseCheck(systemctl, storage).obstacles(undecided);
@@ -153,27 +153,27 @@ final class Containment {
         for (GuardedService service : candidates) {
             String obstacle = obstacles.get(service.sid());
             if (obstacle != null) {
-                doom(service, obstacle);
+                markForKill(service, obstacle);
             } else if (firstKilled.isPresent()
                     && service.depth() > firstKilled.get().depth()) {
-                doom(service, "it may depend on " + firstKilled.get().sid());
+                markForKill(service, "it may depend on " + firstKilled.get().sid());
             } else {
-                staysFrozen.put(service.sid(), true);
+                staysPaused.put(service.sid(), true);
                 log.accept("pausing " + service.sid());
             }
         }
     }
 
-    private void doom(GuardedService service, String reason) {
-        staysFrozen.put(service.sid(), false);
-        log.accept("killing the frozen " + service.sid() + ", because " + reason);
+    private void markForKill(GuardedService service, String reason) {
+        staysPaused.put(service.sid(), false);
+        log.accept("killing the paused " + service.sid() + ", because " + reason);
     }
 
-    /** systemd would give up a unit that is frozen halfway through its start. */
-    private boolean isSpared(ServiceProcesses each) {
+    /** systemd would give up a unit that is paused halfway through its start. */
+    private boolean remainsPaused(ServiceProcesses each) {
         return each.isSettled()
                 && each.delegation().isEmpty()
-                && staysFrozen.getOrDefault(each.service().sid(), each.service().onIsolation() == OnIsolation.FREEZE);
+                && staysPaused.getOrDefault(each.service().sid(), each.service().onIsolation() == OnIsolation.FREEZE);
     }
 
     private void noteKilled(GuardedService service) {
@@ -194,7 +194,7 @@ final class Containment {
                 Files.deleteIfExists(permit);
             }
         } catch (NoSuchFileException removedWithTheManager) {
-            progress.accept("the services are being frozen");
+            progress.accept("the services are being paused");
         }
     }
 
@@ -211,35 +211,35 @@ final class Containment {
     }
 
     private void park() throws IOException {
-        if (!awaitFrozen(groupsOf(frozen))) {
-            throw new IOException("a process that is to be frozen hangs in the kernel");
+        if (!awaitFrozen(groupsOf(paused))) {
+            throw new IOException("a process that is to be paused hangs in the kernel");
         }
-        for (ControlGroup group : groupsOf(frozen)) {
+        for (ControlGroup group : groupsOf(paused)) {
             group.park();
         }
     }
 
     /** Kills the services in the reverse of the start order, because systemd then runs their stop commands, which unmount file systems. */
-    private void stop(List<ServiceProcesses> doomed) throws IOException {
-        for (ServiceProcesses each : doomed) {
+    private void stop(List<ServiceProcesses> toKill) throws IOException {
+        for (ServiceProcesses each : toKill) {
             if (ResourceContainments.of(each.service().sid()) instanceof ResourceContainment.ByUnit type) {
                 type.beforeKill(each.service().sid());
             }
         }
-        List<Integer> depths = doomed.stream()
+        List<Integer> depths = toKill.stream()
                 .map(each -> each.service().depth())
                 .distinct()
                 .sorted(Comparator.reverseOrder())
                 .toList();
         for (int depth : depths) {
-            for (ControlGroup group : groupsOf(doomed.stream()
+            for (ControlGroup group : groupsOf(toKill.stream()
                     .filter(each -> each.service().depth() == depth)
                     .toList())) {
                 group.kill();
                 // The unit's stop commands run in the same cgroup.
                 group.thaw();
             }
-            List<ServiceProcesses> level = doomed.stream()
+            List<ServiceProcesses> level = toKill.stream()
                     .filter(each ->
                             each.service().depth() == depth && !each.units().isEmpty())
                     .toList();
@@ -267,9 +267,9 @@ final class Containment {
         systemctl.run(STOP_TIME, words);
     }
 
-    private void verify(List<ServiceProcesses> doomed) throws IOException {
+    private void verify(List<ServiceProcesses> toKill) throws IOException {
         for (ServiceProcesses each : ServiceProcesses.of(
-                doomed.stream().map(ServiceProcesses::service).toList(), systemctl)) {
+                toKill.stream().map(ServiceProcesses::service).toList(), systemctl)) {
             if (each.mayRun()) {
                 throw new IOException("processes of " + each.service().sid() + " have not exited");
             }
@@ -279,8 +279,8 @@ final class Containment {
         }
     }
 
-    /** Thaws services. */
-    static void thaw(List<GuardedService> services) throws IOException {
+    /** Resumes services. */
+    static void resume(List<GuardedService> services) throws IOException {
         for (ControlGroup group : groupsOf(ServiceProcesses.of(services, Systemctl.LOCAL))) {
             group.thaw();
         }

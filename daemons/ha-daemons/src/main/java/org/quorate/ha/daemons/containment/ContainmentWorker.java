@@ -49,9 +49,9 @@ public final class ContainmentWorker {
     /**
      * Contains services.
      *
-     * @param isIsolation whether the lease is running out; otherwise frozen services are killed after the node has returned
+     * @param isIsolation whether the lease is running out; otherwise paused services are killed after the node has returned
      * @param canReset whether the node has a watchdog
-     * @param verified gets the ids of the services that stay frozen. It runs on the worker's thread, and never if the containment cannot
+     * @param verified gets the ids of the services that stay paused. It runs on the worker's thread, and never if the containment cannot
      *     be verified.
      */
     public void contain(
@@ -61,15 +61,15 @@ public final class ContainmentWorker {
             // Without a lease, the guard asks for the reason before the first attempt has begun.
             obstacle = "the containment has only just begun";
         }
-        submit(containment::attempt, () -> verified.accept(containment.leftFrozen()));
+        submit(containment::attempt, () -> verified.accept(containment.leftPaused()));
     }
 
-    public void thaw(List<GuardedService> services) {
+    public void resume(List<GuardedService> services) {
         submit(
                 () -> {
-                    // A containment that has been ordered meanwhile must not wait for a thaw that fails.
+                    // A containment that has been ordered meanwhile must not wait for a resumption that fails.
                     if (orders.get() == 1) {
-                        Containment.thaw(services);
+                        Containment.resume(services);
                     }
                 },
                 () -> {});

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.quorate.ha.OnIsolation;
-import org.quorate.ha.daemons.systemd.FamilyStatus;
+import org.quorate.ha.daemons.systemd.UnitFamilyStatus;
 import org.quorate.ha.daemons.systemd.UnitStatus;
 import org.quorate.host.systemd.Confinement;
 import org.quorate.host.systemd.Systemctl;
@@ -22,7 +22,7 @@ final class EscapeCheck {
     private final Path root;
 
     /** The units as they were before the first attempt has killed them. */
-    private final Map<String, FamilyStatus> units = new TreeMap<>();
+    private final Map<String, UnitFamilyStatus> units = new TreeMap<>();
 
     /** The units that were active without a process. */
     private final Set<String> withoutProcesses = new TreeSet<>();
@@ -50,13 +50,13 @@ final class EscapeCheck {
     }
 
     /**
-     * Checks the services after they were frozen or stopped.
+     * Checks the services after they were paused or stopped.
      *
      * @param guarded the cgroups of all services
      * @throws IOException with the reason, if some work may go on
      */
     void requireNone(List<ControlGroup> guarded) throws IOException {
-        for (FamilyStatus unit : units.values()) {
+        for (UnitFamilyStatus unit : units.values()) {
             if (unit.record().delegates()) {
                 throw new IOException(unit.record().confinement().reason());
             }
@@ -66,10 +66,10 @@ final class EscapeCheck {
                 throw new IOException(unit.id() + " has no process that could be killed, and its stop has failed");
             }
         }
-        Optional<FamilyStatus> oldest = units.values().stream()
+        Optional<UnitFamilyStatus> oldest = units.values().stream()
                 .filter(unit ->
                         unit.record().confinement().level() == Confinement.Level.UNKNOWN && unit.firstStartMicros() > 0)
-                .min(Comparator.comparingLong(FamilyStatus::firstStartMicros));
+                .min(Comparator.comparingLong(UnitFamilyStatus::firstStartMicros));
         if (oldest.isPresent()) {
             Set<Path> directories =
                     guarded.stream().map(ControlGroup::directory).collect(Collectors.toSet());

@@ -14,7 +14,7 @@ import org.quorate.ha.daemons.guest.GuestContainment;
 import org.quorate.ha.lease.GuardedService;
 
 /**
- * Gathers the tasks that act on guests in a cgroup, so that they are frozen, examined and killed like a service. They come from the
+ * Gathers the tasks that act on guests in a cgroup, so that they are paused, examined and killed like a service. They come from the
  * cgroups of pvedaemon, sshd and login sessions, which must go on.
  */
 final class GuestTaskGroup {
@@ -22,7 +22,7 @@ final class GuestTaskGroup {
 
     private GuestTaskGroup() {}
 
-    /** Freezes the tasks of the guests among these services. Returns their cgroup, or nothing if there are none. */
+    /** Pauses the tasks of the guests among these services. Returns their cgroup, or nothing if there are none. */
     static List<ControlGroup> capture(List<GuardedService> services, Consumer<String> log) throws IOException {
         List<String> sids = services.stream().map(GuardedService::sid).toList();
         if (sids.stream().allMatch(ServiceIds::isHostService)) {
@@ -54,7 +54,7 @@ final class GuestTaskGroup {
         } catch (IOException e) {
             if (Files.exists(Path.of("/proc", pid))) {
                 throw new IOException(
-                        "cannot freeze process " + pid + ", which may act on a guest: " + e.getMessage(), e);
+                        "cannot pause process " + pid + ", which may act on a guest: " + e.getMessage(), e);
             }
         }
     }

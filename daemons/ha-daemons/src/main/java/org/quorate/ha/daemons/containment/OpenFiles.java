@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import org.quorate.host.Mount;
 import org.quorate.posix.net.SocketProtocol;
 
-/** Verifies that the frozen processes of one service use only what is known to be local. It touches no other file system. */
+/** Verifies that the paused processes of one service use only what is known to be local. It touches no other file system. */
 final class OpenFiles {
-    /** This omits io_uring, whose requests go on while their process is frozen. */
+    /** This omits io_uring, whose requests go on while their process is paused. */
     private static final Pattern HARMLESS =
             Pattern.compile("pipe:.*|/memfd:.*|/dev/(null|zero( \\(deleted\\))?|u?random|kmsg|ptmx|pts/\\d+)"
                     + "|anon_inode:(inotify|\\[(eventpoll|eventfd|timerfd|signalfd|pidfd)])");

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.quorate.host.systemd.Systemctl;
 import org.quorate.host.systemd.UnitProperties;
 
-/** Decides which frozen services with {@code on-isolation auto} may stay frozen. Whatever is not known to be safe rules that out. */
+/** Decides which services with {@code on-isolation auto} may stay paused. Whatever is not known to be safe rules that out. */
 final class PauseCheck {
     /** The shortest failover time leaves 3 s until the reset, and the kill needs the rest of them. */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(1);
@@ -59,7 +59,7 @@ final class PauseCheck {
                 try {
                     for (String unit : each.units()) {
                         if (!unit.endsWith(".service")) {
-                            throw new IOException("its part " + unit + " cannot be frozen");
+                            throw new IOException("its part " + unit + " cannot be paused");
                         }
                         requireHarmlessStop(
                                 Objects.requireNonNull(properties.get(unit)).text());
@@ -104,7 +104,7 @@ final class PauseCheck {
             groups.addAll(group.tree());
         }
         if (pids.isEmpty()) {
-            throw new IOException("it has no process that could be frozen");
+            throw new IOException("it has no process that could be paused");
         }
         OpenFiles files =
                 new OpenFiles(Path.of("/proc"), storage, () -> System.nanoTime() - began > TIME_LIMIT.toNanos());

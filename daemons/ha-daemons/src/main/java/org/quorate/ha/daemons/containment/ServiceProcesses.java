@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.spi.ResourceContainment;
-import org.quorate.ha.daemons.systemd.FamilyStatus;
+import org.quorate.ha.daemons.systemd.UnitFamilyStatus;
 import org.quorate.ha.daemons.systemd.UnitRecords;
 import org.quorate.ha.daemons.systemd.UnitStatus;
 import org.quorate.ha.lease.GuardedService;
@@ -29,7 +29,7 @@ import org.quorate.host.systemd.Systemctl;
  */
 record ServiceProcesses(
         GuardedService service,
-        @Nullable FamilyStatus family,
+        @Nullable UnitFamilyStatus family,
         List<ControlGroup> groups,
         boolean isSettled,
         boolean mayRun,
@@ -39,7 +39,7 @@ record ServiceProcesses(
         List<String> units = services.stream()
                 .flatMap(service -> unitOf(service.sid()).stream())
                 .toList();
-        Map<String, FamilyStatus> states = FamilyStatus.query(systemctl, UnitRecords.LOCAL, units);
+        Map<String, UnitFamilyStatus> states = UnitFamilyStatus.query(systemctl, UnitRecords.LOCAL, units);
         List<ServiceProcesses> all = new ArrayList<>();
         for (GuardedService service : services) {
             Optional<String> unit = unitOf(service.sid());
@@ -62,7 +62,7 @@ record ServiceProcesses(
                 : Optional.empty();
     }
 
-    private static ServiceProcesses ofUnit(GuardedService service, String unit, FamilyStatus status)
+    private static ServiceProcesses ofUnit(GuardedService service, String unit, UnitFamilyStatus status)
             throws IOException {
         // The manager has refused such an alias, behind which there may be a unit that must not be touched.
         if (!status.unit().id().equals(unit) && !Files.exists(BlockedUnits.dropIn(BlockedUnits.UNIT_DIRECTORY, unit))) {
@@ -98,7 +98,7 @@ record ServiceProcesses(
     }
 
     /** Returns the unit of a {@code systemd} resource. An OCF resource is contained by its agent's stop, wherever it runs. */
-    Optional<FamilyStatus> managedUnit() {
+    Optional<UnitFamilyStatus> managedUnit() {
         return Optional.ofNullable(family).filter(_ -> ServiceIds.isUnit(service.sid()));
     }
 
@@ -122,7 +122,7 @@ record ServiceProcesses(
             throws IOException {
         List<ControlGroup> groups = groups(type.controlGroups(service.sid()));
         boolean runs = type.hasProcess(service.sid());
-        // A guest that runs outside of its cgroup cannot be frozen, and its kill is never verified.
+        // A guest that runs outside of its cgroup cannot be paused, and its kill is never verified.
         return new ServiceProcesses(
                 service, null, groups, !runs || isPopulated(groups), runs || isPopulated(groups), runs);
     }

@@ -29,7 +29,7 @@ final class SharedStorage {
 
     private static final String MOUNT_ID = "mnt_id:\t";
 
-    /** What a mount means for a service that is to stay frozen. */
+    /** What a mount means for a service that is to stay paused. */
     enum Locality {
         LOCAL,
         /** Nothing is left to write there after {@link #settle}, unless the service has a file open. */
@@ -201,7 +201,7 @@ final class SharedStorage {
 
     /** The counters are the weaker evidence: they miss requests that wait for a lost path, and include those of other processes. */
     private void awaitDirectWrites(Set<BlockDevice> devices, List<String> usedPoints) throws IOException {
-        RingTeardown rings = new RingTeardown(root.resolve("proc"));
+        IoUringTeardown rings = new IoUringTeardown(root.resolve("proc"));
         boolean seesRings = rings.isObservable();
         if (seesRings) {
             rings.await();

@@ -1,4 +1,4 @@
-/** Freezes and kills the services of a node that has lost its lease, and verifies that they can do nothing any more. */
+/** Pauses and kills the services of a node that has lost its lease, and verifies that they can do nothing any more. */
 @NullMarked
 package org.quorate.ha.daemons.containment;
 

@@ -36,7 +36,7 @@ public final class GuestDriver implements ResourceDriver {
     private final String node;
     private final GuestFiles files;
     private final IdleQemus idleQemus;
-    private final Arrivals arrivals = new Arrivals();
+    private final IncomingMigrations arrivals = new IncomingMigrations();
     private final ProxmoxPerl perl;
     private final GuestProcesses processes;
     private final LongSupplier nanoTime;

@@ -41,7 +41,7 @@ public final class HaHistory implements AutoCloseable {
     /** The process that records. Each has its own file. */
     public enum Writer {
         MANAGER("manager"),
-        MULTIPLEXER("watchdog");
+        GUARD("watchdog");
 
         private final String word;
 
@@ -125,37 +125,33 @@ public final class HaHistory implements AutoCloseable {
         return new RecordingLog("lrm", next);
     }
 
-    /** Notes that the multiplexer has opened the watchdog device. */
+    /** Notes that the guard has opened the watchdog device. */
     public void armed() {
-        addOfMultiplexer(
-                HaHistoryEntry.WATCHDOG_ARMED, HaHistoryEntry.INFO, "The multiplexer has started the watchdog device.");
+        addOfGuard(HaHistoryEntry.WATCHDOG_ARMED, HaHistoryEntry.INFO, "The guard has started the watchdog device.");
     }
 
-    /** Notes that the multiplexer has stopped the watchdog device. */
+    /** Notes that the guard has stopped the watchdog device. */
     public void released() {
-        addOfMultiplexer(
-                HaHistoryEntry.WATCHDOG_RELEASED,
-                HaHistoryEntry.INFO,
-                "The multiplexer has stopped the watchdog device.");
+        addOfGuard(HaHistoryEntry.WATCHDOG_RELEASED, HaHistoryEntry.INFO, "The guard has stopped the watchdog device.");
     }
 
-    /** Notes that the multiplexer will let the device expire, with the line that it logs about that. */
+    /** Notes that the guard will let the device expire, with the line that it logs about that. */
     public void feedingStopped(String why) {
-        addOfMultiplexer(HaHistoryEntry.FEEDING_STOPPED, HaHistoryEntry.ERROR, why);
+        addOfGuard(HaHistoryEntry.FEEDING_STOPPED, HaHistoryEntry.ERROR, why);
     }
 
     /** Notes what the guard has done about its lease. */
     public void guardEvent(Guard.Event event, String text) {
         switch (event) {
-            case LEASE_LOST -> addOfMultiplexer(HaHistoryEntry.LEASE_LOST, HaHistoryEntry.ERROR, text);
-            case CONTAINED -> addOfMultiplexer(HaHistoryEntry.CONTAINED, HaHistoryEntry.WARNING, text);
-            case RESUMED -> addOfMultiplexer(HaHistoryEntry.RESUMED, HaHistoryEntry.INFO, text);
+            case LEASE_LOST -> addOfGuard(HaHistoryEntry.LEASE_LOST, HaHistoryEntry.ERROR, text);
+            case CONTAINED -> addOfGuard(HaHistoryEntry.CONTAINED, HaHistoryEntry.WARNING, text);
+            case RESUMED -> addOfGuard(HaHistoryEntry.RESUMED, HaHistoryEntry.INFO, text);
             case FEEDING_STOPPED -> feedingStopped(text);
         }
     }
 
-    private void addOfMultiplexer(String kind, String level, String text) {
-        add(HaHistoryEntry.MULTIPLEXER, "", "", kind, level, text);
+    private void addOfGuard(String kind, String level, String text) {
+        add(HaHistoryEntry.GUARD, "", "", kind, level, text);
     }
 
     private void add(String source, String sid, String node, String kind, String level, String text) {

@@ -12,7 +12,7 @@ import org.quorate.posix.PosixException;
 import org.quorate.posix.local.UnixAddress;
 import org.quorate.posix.local.UnixSocket;
 
-/** A client of the watchdog multiplexer, Quorate's or Proxmox's. One thread uses it, and it never blocks. */
+/** A client of watchdog-mux, Quorate's or Proxmox's. One thread uses it, and it never blocks. */
 public final class SocketWatchdog implements Watchdog {
     private final Path path;
     private @Nullable UnixSocket connection;
@@ -20,7 +20,7 @@ public final class SocketWatchdog implements Watchdog {
     /**
      * Creates a client that is not connected yet.
      *
-     * @param path the absolute path of the multiplexer's socket
+     * @param path the absolute path of watchdog-mux's socket
      */
     public SocketWatchdog(Path path) {
         this.path = path;

@@ -1,4 +1,4 @@
-/** Connects the HA manager to the cluster file system, the votes, the clocks and the watchdog multiplexer of a real node. */
+/** Connects the HA manager to the cluster file system, the votes, the clocks and the guard of a real node. */
 @NullMarked
 package org.quorate.ha.daemons.linux;
 

@@ -28,7 +28,7 @@ import org.quorate.ha.lease.GuardStatus;
 import org.quorate.ha.lease.GuardedService;
 import org.quorate.ha.lease.Heartbeat;
 import org.quorate.ha.lease.LeaseTimes;
-import org.quorate.ha.watchdog.WatchdogMultiplexer;
+import org.quorate.ha.watchdog.WatchdogClientTable;
 import org.quorate.host.systemd.Systemctl;
 
 /** Connects a {@link Guard} to its machine. One thread owns the guard and the device; other threads only queue work for it. */
@@ -41,7 +41,7 @@ final class GuardLoop implements Guard.Host {
      *
      * @param clock the milliseconds of the {@link GuardClock}
      * @param wake ends the owner's wait, from any thread
-     * @param mayFeed tells whether all clients of the multiplexer are alive
+     * @param mayFeed tells whether all clients of watchdog-mux are alive
      */
     record Surroundings(
             WatchdogDevice device,
@@ -50,7 +50,7 @@ final class GuardLoop implements Guard.Host {
             LongSupplier clock,
             Runnable wake,
             BooleanSupplier mayFeed,
-            WatchdogMultiplexer.Listener log,
+            WatchdogClientTable.Listener log,
             BiConsumer<Guard.Event, String> events) {}
 
     private final Surroundings around;
@@ -150,7 +150,7 @@ final class GuardLoop implements Guard.Host {
     /** What fails here is tried again in each step. Until then, only the watch keeps a guest from coming back. */
     private void updateBarrier() {
         try {
-            around.barrier().set(guard.barred());
+            around.barrier().set(guard.blockedServices());
             barrierFailure = "";
         } catch (IOException e) {
             if (!barrierFailure.equals(e.toString())) {
@@ -322,13 +322,13 @@ final class GuardLoop implements Guard.Host {
         worker.contain(services, false, guard.usesDevice(), this::workDone);
     }
 
-    private void workDone(Set<String> leftFrozen) {
-        post(() -> guard.workDone(leftFrozen));
+    private void workDone(Set<String> leftPaused) {
+        post(() -> guard.workDone(leftPaused));
     }
 
     @Override
-    public void thaw(List<GuardedService> services) {
-        worker.thaw(services);
+    public void resume(List<GuardedService> services) {
+        worker.resume(services);
     }
 
     @Override

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import org.quorate.base.log.Level;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.lease.WatchdogTimeouts;
-import org.quorate.ha.watchdog.WatchdogMultiplexer;
+import org.quorate.ha.watchdog.WatchdogClientTable;
 import org.quorate.host.WatchdogAvailability;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
@@ -40,7 +40,7 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
      *
      * @throws IOException if the device is not suitable; it is then not left armed
      */
-    static WatchdogDevice arm(Path device, WatchdogMultiplexer.Listener log) throws IOException {
+    static WatchdogDevice arm(Path device, WatchdogClientTable.Listener log) throws IOException {
         WatchdogFile file;
         try {
             file = WatchdogFile.open(device);
@@ -93,7 +93,7 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
         return taken;
     }
 
-    private static void checkDriver(WatchdogFile file, WatchdogMultiplexer.Listener log) throws IOException {
+    private static void checkDriver(WatchdogFile file, WatchdogClientTable.Listener log) throws IOException {
         WatchdogFile.Driver driver;
         try {
             driver = file.driver();

@@ -20,7 +20,7 @@ import org.quorate.ha.daemons.linux.GuardFrames;
 import org.quorate.ha.daemons.log.JournalWriter;
 import org.quorate.ha.lease.Guard;
 import org.quorate.ha.lease.GuardHandover;
-import org.quorate.ha.watchdog.WatchdogMultiplexer;
+import org.quorate.ha.watchdog.WatchdogClientTable;
 import org.quorate.host.ResidentCode;
 import org.quorate.host.Subprocess;
 import org.quorate.posix.PosixException;
@@ -60,7 +60,7 @@ public final class WatchdogMuxMain {
 
     private final JournalWriter journal = new JournalWriter(System.out, WatchdogMuxMain::syncBeforeReset);
     private final HaHistory history =
-            HaHistory.start(HaHistory.DIRECTORY, HaHistory.Writer.MULTIPLEXER, line -> journal.log(Level.NOTICE, line));
+            HaHistory.start(HaHistory.DIRECTORY, HaHistory.Writer.GUARD, line -> journal.log(Level.NOTICE, line));
 
     private WatchdogMuxMain() {}
 
@@ -104,7 +104,7 @@ public final class WatchdogMuxMain {
         try (SignalReceiver signals = new SignalReceiver(
                         EnumSet.of(ProcessSignal.TERMINATE, ProcessSignal.INTERRUPT, ProcessSignal.HANGUP));
                 WatchdogSetup watchdog = new WatchdogSetup(journal::log);
-                Epoll epoll = new Epoll(WatchdogMultiplexer.MAX_CLIENTS + 3);
+                Epoll epoll = new Epoll(WatchdogClientTable.MAX_CLIENTS + 3);
                 WatchdogMuxServer clients =
                         new WatchdogMuxServer(SOCKET, ACTIVE_MARKER, epoll, clock::millis, this::report)) {
             Optional<GuardHandover> handover =

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
-import org.quorate.ha.watchdog.WatchdogMultiplexer;
+import org.quorate.ha.watchdog.WatchdogClientTable;
 import org.quorate.posix.Errno;
 import org.quorate.posix.event.Epoll;
 import org.quorate.posix.local.UnixAddress;
@@ -25,8 +25,8 @@ final class WatchdogMuxServer implements AutoCloseable {
     private final Path marker;
     private final Epoll epoll;
     private final LongSupplier clock;
-    private final WatchdogMultiplexer.Listener log;
-    private final WatchdogMultiplexer multiplexer;
+    private final WatchdogClientTable.Listener log;
+    private final WatchdogClientTable clientTable;
     private final Map<Integer, UnixSocket> clients = new HashMap<>();
     private final byte[] buffer = new byte[4096];
     private @Nullable UnixListener listener;
@@ -38,13 +38,13 @@ final class WatchdogMuxServer implements AutoCloseable {
      * @param epoll becomes ready whenever there is something to {@link #serve}
      * @param clock the milliseconds of the {@link GuardClock}
      */
-    WatchdogMuxServer(Path socket, Path marker, Epoll epoll, LongSupplier clock, WatchdogMultiplexer.Listener log) {
+    WatchdogMuxServer(Path socket, Path marker, Epoll epoll, LongSupplier clock, WatchdogClientTable.Listener log) {
         this.socket = socket;
         this.marker = marker;
         this.epoll = epoll;
         this.clock = clock;
         this.log = log;
-        multiplexer = new WatchdogMultiplexer(log);
+        clientTable = new WatchdogClientTable(log);
     }
 
     /** Listens on the socket. The device must be armed, because a client takes its connection as proof that the node is guarded. */
@@ -61,12 +61,12 @@ final class WatchdogMuxServer implements AutoCloseable {
 
     /** Returns whether no client has expired or died. */
     boolean mayFeed() {
-        return multiplexer.mayFeed(clock.getAsLong());
+        return clientTable.mayFeed(clock.getAsLong());
     }
 
     /** Returns whether a client is connected, or has expired. */
     boolean isActive() {
-        return multiplexer.isActive();
+        return clientTable.isActive();
     }
 
     /** Handles what the clients have sent. No client can make this take long. */
@@ -76,7 +76,7 @@ final class WatchdogMuxServer implements AutoCloseable {
             if (client == null) {
                 break;
             }
-            if (multiplexer.connect(client.fd(), client.peerCredentials().pid(), clock.getAsLong())) {
+            if (clientTable.connect(client.fd(), client.peerCredentials().pid(), clock.getAsLong())) {
                 clients.put(client.fd(), client);
                 epoll.add(client.fd(), Epoll.IN, client.fd());
                 updateMarker();
@@ -97,9 +97,9 @@ final class WatchdogMuxServer implements AutoCloseable {
     private boolean read(UnixSocket client) throws IOException {
         int length = client.read(buffer, 0, buffer.length);
         if (length > 0) {
-            multiplexer.receive(client.fd(), buffer, length, clock.getAsLong());
+            clientTable.receive(client.fd(), buffer, length, clock.getAsLong());
         } else if (length != -Errno.EAGAIN && length != -Errno.EINTR) {
-            multiplexer.disconnect(client.fd());
+            clientTable.disconnect(client.fd());
             clients.remove(client.fd());
             epoll.remove(client.fd());
             client.close();
@@ -109,7 +109,7 @@ final class WatchdogMuxServer implements AutoCloseable {
 
     /** A full /run is only reported, because it is no reason to reset the node. */
     private void updateMarker() {
-        if (isActive == multiplexer.isActive()) {
+        if (isActive == clientTable.isActive()) {
             return;
         }
         isActive = !isActive;
@@ -136,7 +136,7 @@ final class WatchdogMuxServer implements AutoCloseable {
         } finally {
             listener = null;
         }
-        return !multiplexer.isActive();
+        return !clientTable.isActive();
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.quorate.base.log.Level;
 import org.quorate.ha.lease.WatchdogTimeouts;
-import org.quorate.ha.watchdog.WatchdogMultiplexer;
+import org.quorate.ha.watchdog.WatchdogClientTable;
 import org.quorate.host.WatchdogAvailability;
 import org.quorate.host.WatchdogChoice;
 import org.quorate.host.WatchdogSelector;
@@ -21,10 +21,10 @@ final class WatchdogSetup implements AutoCloseable {
     /** During an upgrade, the device is armed and nobody feeds it. */
     private static final Duration UPGRADE_TOOL_TIME = Duration.ofSeconds(1);
 
-    private final WatchdogMultiplexer.Listener log;
+    private final WatchdogClientTable.Listener log;
     private boolean ownsFile;
 
-    WatchdogSetup(WatchdogMultiplexer.Listener log) {
+    WatchdogSetup(WatchdogClientTable.Listener log) {
         this.log = log;
     }
 

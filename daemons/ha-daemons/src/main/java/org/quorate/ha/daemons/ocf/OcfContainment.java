@@ -17,7 +17,7 @@ public final class OcfContainment implements ResourceContainment.ByUnit {
 
     @Override
     public void beforeKill(String sid) throws IOException {
-        OcfDefinitions.LOCAL.hurryStop(ServiceIds.name(sid));
+        OcfDefinitions.LOCAL.skipCleanStop(ServiceIds.name(sid));
     }
 
     @Override

@@ -32,7 +32,7 @@ record OcfDefinitions(Path directory) {
      * Announces a very short timeout to the next stop of a resource that is being contained. Agents such as VirtualDomain then use force
      * at once, instead of beginning a clean shutdown that the watchdog would end. It does nothing if the resource has stopped.
      */
-    void hurryStop(String name) throws IOException {
+    void skipCleanStop(String name) throws IOException {
         try {
             Files.writeString(directory.resolve(name), "QUORATE_CONTAINED=1\n", StandardOpenOption.APPEND);
         } catch (IOException e) {

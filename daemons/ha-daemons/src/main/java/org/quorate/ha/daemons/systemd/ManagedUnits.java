@@ -86,7 +86,7 @@ final class ManagedUnits {
         requireWellNamed(unit);
         blocker.prepareStart(unit);
         proof.prepareStart(host.records().of(unit));
-        FamilyStatus before = host.status(unit);
+        UnitFamilyStatus before = host.status(unit);
         if (!before.unit().id().equals(unit)) {
             throw alias(before);
         }
@@ -137,7 +137,7 @@ final class ManagedUnits {
         requireWellNamed(unit);
         host.permits().revoke(unit);
         blocker.prepareStop(unit);
-        FamilyStatus before = host.status(unit);
+        UnitFamilyStatus before = host.status(unit);
         if (!host.isOwnName(unit, before.unit().id())) {
             throw alias(before);
         }
@@ -222,7 +222,7 @@ final class ManagedUnits {
         }
     }
 
-    private static IOException alias(FamilyStatus status) {
+    private static IOException alias(UnitFamilyStatus status) {
         return new IOException(status.record().unit() + " is an alias; remove this resource and add systemd:"
                 + status.unit().id() + " instead");
     }

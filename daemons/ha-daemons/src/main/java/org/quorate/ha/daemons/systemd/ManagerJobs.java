@@ -16,7 +16,7 @@ public final class ManagerJobs {
      * Returns whether the manager will be back soon, and the guard stays. A plain stop ends the lease instead, because operators of
      * Proxmox VE stop the LRM in order to work on the network.
      */
-    public static boolean comesBackToGuard(Systemctl systemctl, boolean isUpgrade) throws IOException {
+    public static boolean isRestartUnderSameGuard(Systemctl systemctl, boolean isUpgrade) throws IOException {
         List<SystemdJob> jobs = SystemdJob.list(systemctl);
         boolean restarts =
                 jobs.stream().anyMatch(job -> MANAGER_UNITS.contains(job.unit()) && RESTARTS.contains(job.type()));

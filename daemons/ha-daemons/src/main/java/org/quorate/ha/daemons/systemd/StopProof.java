@@ -10,7 +10,7 @@ import org.quorate.host.systemd.Confinement;
 /** Decides whether the work that a unit does outside of its cgroups has ended. Until that is shown, the unit counts as running. */
 record StopProof(UnitHost host) {
     /** Returns the members whose stop commands must succeed. The driver of a resource agent keeps track of its stop itself. */
-    List<String> criticalMembers(FamilyStatus status) throws IOException {
+    List<String> criticalMembers(UnitFamilyStatus status) throws IOException {
         List<String> criticalMembers = new ArrayList<>();
         if (host.records().find(status.record().unit()).isPresent()) {
             for (UnitStatus member : status.members()) {
@@ -24,7 +24,7 @@ record StopProof(UnitHost host) {
     }
 
     /** Notes how the stop commands have ended. */
-    void noteStop(FamilyStatus before, List<String> criticalMembers) throws IOException {
+    void noteStop(UnitFamilyStatus before, List<String> criticalMembers) throws IOException {
         boolean hasFailed = UnitStatus.query(host.systemctl(), criticalMembers).values().stream()
                 .anyMatch(member -> member.hasFailedToStop() || member.hasUnexplainedFailure());
         if (hasFailed || (before.isUp() && !criticalMembers.isEmpty())) {
@@ -50,7 +50,7 @@ record StopProof(UnitHost host) {
         if (!record.delegates()) {
             return;
         }
-        FamilyStatus status = host.status(record.unit());
+        UnitFamilyStatus status = host.status(record.unit());
         if (status.isUnstopped()) {
             List<UnitStatus> failed =
                     status.members().stream().filter(UnitStatus::hasFailed).toList();

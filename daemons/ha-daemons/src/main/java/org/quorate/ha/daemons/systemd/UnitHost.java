@@ -27,9 +27,9 @@ record UnitHost(
         return Duration.ofNanos(nanoTime.getAsLong() - nanos);
     }
 
-    FamilyStatus status(String unit) throws IOException {
+    UnitFamilyStatus status(String unit) throws IOException {
         return Objects.requireNonNull(
-                FamilyStatus.query(systemctl, records, List.of(unit)).get(unit));
+                UnitFamilyStatus.query(systemctl, records, List.of(unit)).get(unit));
     }
 
     void resetFailed(String unit) throws IOException {

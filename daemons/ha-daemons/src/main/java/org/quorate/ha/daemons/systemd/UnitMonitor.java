@@ -37,7 +37,11 @@ final class UnitMonitor {
      * @param restartedNanos when it was last seen in or right after a restart that was not the manager's
      */
     private record Observation(
-            FamilyStatus status, long nanos, long settledNanos, boolean isRestarting, OptionalLong restartedNanos) {}
+            UnitFamilyStatus status,
+            long nanos,
+            long settledNanos,
+            boolean isRestarting,
+            OptionalLong restartedNanos) {}
 
     private final UnitHost host;
     private final Map<String, Observation> observations = new ConcurrentHashMap<>();
@@ -68,10 +72,10 @@ final class UnitMonitor {
             // Another thread may revoke a permit after systemd has answered, and after the unit has used it.
             Set<String> permitted =
                     asked.stream().filter(host.permits()::isGranted).collect(Collectors.toSet());
-            Collection<FamilyStatus> answers =
-                    FamilyStatus.query(host.systemctl(), host.records(), asked).values();
+            Collection<UnitFamilyStatus> answers = UnitFamilyStatus.query(host.systemctl(), host.records(), asked)
+                    .values();
             asked.clear();
-            for (FamilyStatus status : answers) {
+            for (UnitFamilyStatus status : answers) {
                 String unit = status.record().unit();
                 if (observe(status)) {
                     running.add(unit);
@@ -114,7 +118,7 @@ final class UnitMonitor {
     }
 
     /** Notes a status, and returns whether the unit counts as running. */
-    private boolean observe(FamilyStatus status) throws IOException {
+    private boolean observe(UnitFamilyStatus status) throws IOException {
         String unit = status.record().unit();
         Observation last = observations.get(unit);
         if (last != null && isLeftByUpgrade(last, status)) {
@@ -142,7 +146,7 @@ final class UnitMonitor {
     }
 
     /** A package does not start a disabled unit again. Doing that under the permit keeps the upgrade from counting as a failure. */
-    private boolean isLeftByUpgrade(Observation last, FamilyStatus status) throws IOException {
+    private boolean isLeftByUpgrade(Observation last, UnitFamilyStatus status) throws IOException {
         return last.isRestarting
                 && !last.status.isChanging()
                 && !status.isUp()
@@ -152,11 +156,11 @@ final class UnitMonitor {
                 && !PackageUpgrade.isUnderWay(host.root());
     }
 
-    private boolean isStoppedForUpgrade(FamilyStatus status) throws IOException {
+    private boolean isStoppedForUpgrade(UnitFamilyStatus status) throws IOException {
         return !status.hasFailed() && PackageUpgrade.isUnderWay(host.root());
     }
 
-    private static List<String> invocations(FamilyStatus status) {
+    private static List<String> invocations(UnitFamilyStatus status) {
         return status.essential().stream().map(UnitStatus::invocation).toList();
     }
 

@@ -72,7 +72,7 @@ class KilledWriterTest {
     }
 
     private void showKernelThreads() throws IOException {
-        assumeTrue(new RingTeardown(Path.of("/proc")).isObservable(), "the kernel's threads are not visible");
+        assumeTrue(new IoUringTeardown(Path.of("/proc")).isObservable(), "the kernel's threads are not visible");
         sh("ln -sf /proc/[0-9]* proc");
     }
 

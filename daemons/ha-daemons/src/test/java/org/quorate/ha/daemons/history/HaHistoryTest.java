@@ -69,7 +69,7 @@ class HaHistoryTest {
 
     /** Starts both processes in a new boot, and returns the one report that they make. */
     private HaHistoryEntry reportAfterBoot() throws IOException {
-        run(Writer.MULTIPLEXER, "second", _ -> {});
+        run(Writer.GUARD, "second", _ -> {});
         lrm("second");
         List<HaHistoryEntry> reports = entries().stream()
                 .filter(entry -> entry.boot().equals("second"))
@@ -81,12 +81,12 @@ class HaHistoryTest {
     @Test
     void theWriterGivesUpAnInheritedRealTimePriority() {
         // The writer's thread logs that this boot has ended with an armed watchdog.
-        run(Writer.MULTIPLEXER, "first", HaHistory::armed);
+        run(Writer.GUARD, "first", HaHistory::armed);
         List<Boolean> wasRealTime = new CopyOnWriteArrayList<>();
         Consumer<String> observer = _ -> wasRealTime.add(CpuScheduling.isRoundRobin());
         try {
             CpuScheduling.roundRobin(1);
-            HaHistory.start(directory, Writer.MULTIPLEXER, observer, "second").close(UNTIL_DONE);
+            HaHistory.start(directory, Writer.GUARD, observer, "second").close(UNTIL_DONE);
         } catch (PosixException refused) {
             abort("no right to real-time scheduling");
         } finally {
@@ -98,7 +98,7 @@ class HaHistoryTest {
     @Test
     void aResetIsExplainedByBothProcessesAndReportedOnce() throws IOException {
         lrm("first", Kind.WATCHDOG_ARMED, Kind.AGENT_LOCK_LOST);
-        run(Writer.MULTIPLEXER, "first", history -> {
+        run(Writer.GUARD, "first", history -> {
             history.armed();
             history.feedingStopped("client (PID 7) watchdog expired");
         });
@@ -106,7 +106,7 @@ class HaHistoryTest {
         assertThat(report.kind()).isEqualTo(HaHistoryEntry.RESET);
         assertThat(report.text())
                 .matches(
-                        "The watchdog reset this node\\. At .* UTC the LRM recorded: It has no quorum\\. At .* the multiplexer recorded: client \\(PID 7\\) watchdog expired\\.");
+                        "The watchdog reset this node\\. At .* UTC the LRM recorded: It has no quorum\\. At .* the guard recorded: client \\(PID 7\\) watchdog expired\\.");
     }
 
     /** The build 994c7edf wrote these files. Never regenerate them. */
@@ -130,7 +130,7 @@ class HaHistoryTest {
     }
 
     @Test
-    void withAMultiplexerThatRecordsNothingAResetIsOnlyProbable() throws IOException {
+    void withAWatchdogMuxThatRecordsNothingAResetIsOnlyProbable() throws IOException {
         lrm("first", Kind.WATCHDOG_ARMED, Kind.AGENT_LOCK_LOST);
         assertThat(reportAfterBoot().text()).startsWith("The watchdog probably reset this node.");
     }
@@ -138,7 +138,7 @@ class HaHistoryTest {
     @Test
     void aNodeThatWentDownBeforeTheExpiryWasNotReset() throws IOException {
         lrm("first", Kind.WATCHDOG_ARMED, Kind.AGENT_LOCK_LOST);
-        run(Writer.MULTIPLEXER, "first", HaHistory::armed);
+        run(Writer.GUARD, "first", HaHistory::armed);
         HaHistoryEntry report = reportAfterBoot();
         assertThat(report.kind()).isEqualTo(HaHistoryEntry.UNEXPLAINED_STOP);
         assertThat(report.text()).endsWith("It has no quorum.");

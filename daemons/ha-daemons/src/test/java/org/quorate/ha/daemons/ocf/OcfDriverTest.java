@@ -196,10 +196,10 @@ class OcfDriverTest implements ResourceDriver {
     void aContainedResourceIsToldToStopAtOnce() throws IOException {
         manage("test:Agent");
         driver.start(SID, 1);
-        definitions.hurryStop("data");
+        definitions.skipCleanStop("data");
         assertThat(call("stop")).isTrue();
         assertThat(root.resolve("stop.timeout")).hasContent("5000");
-        definitions.hurryStop("data");
+        definitions.skipCleanStop("data");
         assertThat(runs()).isFalse();
     }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ManagerJobsTest {
     private static boolean comesBack(String jobs, boolean isUpgrade) throws IOException {
-        return ManagerJobs.comesBackToGuard((_, _) -> Optional.of(jobs), isUpgrade);
+        return ManagerJobs.isRestartUnderSameGuard((_, _) -> Optional.of(jobs), isUpgrade);
     }
 
     @Test

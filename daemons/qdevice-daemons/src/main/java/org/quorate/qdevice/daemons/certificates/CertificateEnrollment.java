@@ -29,7 +29,7 @@ import org.quorate.qdevice.wire.TlvOptions;
 /**
  * A cluster's request for a certificate. This message is specific to Quorate and is sent instead of Init (spec 80 §17).
  *
- * @param secret the secret of an invitation, or an empty string to renew the certificate that the connection has
+ * @param secret the secret of a join token, or an empty string to renew the certificate that the connection has
  *     presented
  * @param request the PKCS#10 request in DER
  */

@@ -159,7 +159,7 @@ public record QnetdCertificateAuthority(NssDatabase store) {
         store.importCertificate(nickname, "u,u,u", sign(store.renewalRequest(nickname)));
     }
 
-    // ---- Invitations
+    // ---- Join tokens
 
     /**
      * Makes the store writable for qnetd, which has to sign for an invited cluster; Debian's store is read-only for it.
@@ -181,7 +181,7 @@ public record QnetdCertificateAuthority(NssDatabase store) {
         return invitation;
     }
 
-    /** Consumes an invitation, and returns whether it was valid. */
+    /** Consumes a join token, and returns whether it was valid. */
     public boolean redeem(String cluster, String secret) throws IOException {
         Path file = store.file(invitationFile(cluster, secret));
         boolean isInTime = file.toFile().lastModified() > System.currentTimeMillis();
@@ -193,7 +193,7 @@ public record QnetdCertificateAuthority(NssDatabase store) {
     }
 
     /**
-     * Returns the name of an invitation's file. The file is empty, and its modification time is the invitation's
+     * Returns the name of a join token's file. The file is empty, and its modification time is the join token's
      * expiry.
      */
     private static String invitationFile(String cluster, String secret) {

@@ -16,7 +16,7 @@ public final class LostLeaseCheck extends HealthCheck {
 
     public LostLeaseCheck() {
         super("QR-HA-020", DoctorCheckStage.PAST, "A node has lost its lease", """
-                During the last 24 hours, the node's guard got no answer from enough other guards, and began to freeze or kill the HA
+                During the last 24 hours, the node's guard got no answer from enough other guards, and began to pause or kill the HA
                 services. Usually the node was cut off from the network, or the other nodes were down. 'quorate history' shows what
                 happened next.
                 This is a warning for ten minutes, and then a note.

@@ -46,7 +46,7 @@ public final class NoWatchdogCheck extends HealthCheck {
                     .because(ha.watchdogProblem())
                     .about(AffectedComponent.Part.HA_WATCHDOG.of(node.id()))
                     .suggestFix(
-                            "Give the node a watchdog, and then restart its HA daemons. With leases, a fence device is enough. This command shows why the multiplexer has no watchdog.",
+                            "Give the node a watchdog, and then restart its HA daemons. With leases, a fence device is enough. This command shows why the guard has no watchdog.",
                             CommandRisk.ONLY_READS,
                             exam.commands()
                                     .on(node.id(), "journalctl --no-pager -n 20 -u " + SystemdUnitFacts.WATCHDOG_MUX));

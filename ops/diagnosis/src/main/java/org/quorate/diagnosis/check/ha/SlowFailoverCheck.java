@@ -31,7 +31,7 @@ public final class SlowFailoverCheck extends HealthCheck {
     private static void report(DoctorCheckContext exam, FailoverTime time) {
         // Only a time that the operator has asked for is worth a warning.
         exam.report(
-                        LeaseTimes.isPatient(time.setSeconds()) ? Severity.NOTE : Severity.WARNING,
+                        LeaseTimes.hasProxmoxTiming(time.setSeconds()) ? Severity.NOTE : Severity.WARNING,
                         0,
                         "a " + time.describe())
                 .because("failover-time is " + time.setSeconds() + " s, token " + time.tokenMillis() + " ms, consensus "
@@ -39,6 +39,6 @@ public final class SlowFailoverCheck extends HealthCheck {
                 .suggestFix(
                         time.advice(),
                         new CommandRisk("a node that stalls for longer than the new timeout, which is then evicted"),
-                        exam.commands().setTotem(time.cure(), List.of("consensus")));
+                        exam.commands().setTotem(time.recommendedTimeouts(), List.of("consensus")));
     }
 }

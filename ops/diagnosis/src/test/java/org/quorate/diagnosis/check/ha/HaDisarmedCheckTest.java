@@ -11,7 +11,7 @@ import org.quorate.diagnosis.finding.Severity;
 
 class HaDisarmedCheckTest {
     @Test
-    void frozenServicesAreNoFurtherFinding() {
+    void unmanagedServicesAreNoFurtherFinding() {
         FakeClusterFacts cluster = healthy().all(STATE + "disarm", "disarmed").all(SERVICE + "state", "freeze");
         assertThat(cluster.first(new HaDisarmedCheck(), Severity.WARNING).command())
                 .isEqualTo("quorate ha-manager crm-command arm-ha");

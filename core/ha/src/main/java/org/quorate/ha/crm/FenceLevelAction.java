@@ -14,16 +14,16 @@ import org.quorate.ha.spi.Machine.PowerOutcome;
  *
  * @param lrmTimestamp that of the node's lrm_status before the agents ran; another one shows that the node has been back
  */
-record PowerCall(
+record FenceLevelAction(
         FenceTopology.Level level,
         long lrmTimestamp,
         long beganAtMillis,
         List<Supplier<Optional<PowerOutcome>>> agents) {
-    static PowerCall begin(
+    static FenceLevelAction begin(
             HaEnvironment env,
             FenceTopology.Level level,
             Function<FenceDevice, Supplier<Optional<PowerOutcome>>> action) {
-        return new PowerCall(
+        return new FenceLevelAction(
                 level,
                 env.store().readLrmTimestamp(level.node()),
                 env.clock().monotonicMillis(),

@@ -17,7 +17,7 @@ import org.quorate.ha.spi.Locks;
 import org.quorate.ha.spi.Watchdog;
 
 /** The surroundings of a master in a forecast. Changes stay in memory, time does not pass, no node can be fenced, and nothing is logged. */
-final class ClusterCopy implements ClusterFileSystem, Locks, Watchdog, HaClock, HaLog {
+final class ForecastEnvironment implements ClusterFileSystem, Locks, Watchdog, HaClock, HaLog {
     private static final Pattern GUEST_FILE = Pattern.compile("nodes/([^/]+)/(qemu-server|lxc)/(\\d+)\\.conf");
 
     private final Function<String, Optional<String>> original;
@@ -25,7 +25,7 @@ final class ClusterCopy implements ClusterFileSystem, Locks, Watchdog, HaClock, 
     private final Map<String, Optional<String>> changed = new HashMap<>();
     private final Map<String, String> homes;
 
-    ClusterCopy(Function<String, Optional<String>> original, ClusterView view) {
+    ForecastEnvironment(Function<String, Optional<String>> original, ClusterView view) {
         this.original = original;
         homes = new HashMap<>(view.guestHomes());
         this.view = new FixedClusterView(view.localNode(), view.members(), homes, view::loadFigures);

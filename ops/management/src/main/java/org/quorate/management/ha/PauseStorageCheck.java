@@ -13,7 +13,7 @@ import org.quorate.management.ValidatedParameters;
 import org.quorate.management.conf.SectionConfig;
 
 /** Refuses {@code on-isolation freeze} for a service on shared storage, to which the kernel could write after a takeover. */
-record FreezeCheck(HaFiles files, HaHost host) {
+record PauseStorageCheck(HaFiles files, HaHost host) {
     static final String OVERRIDE = "storage-is-fenced";
 
     /** The types in storage.cfg that are shared without the flag {@code shared}. {@code zfs} is ZFS over iSCSI. */

@@ -13,7 +13,7 @@ import org.quorate.ha.StatusVersion;
  * @param inventory the managed services that run on the node
  * @param isSettled whether the LRM has no reason to fear that a rejoining node has rolled the files back
  */
-public record Testimony(
+public record NodeObservation(
         StatusVersion newest,
         SortedMap<Integer, Long> expired,
         long inventoryTerm,

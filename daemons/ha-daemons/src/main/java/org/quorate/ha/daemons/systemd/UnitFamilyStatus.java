@@ -18,17 +18,17 @@ import org.quorate.host.systemd.Systemctl;
  * @param members the states of the unit and its parts, in the order of the record
  * @param isUnstopped whether work in another cgroup may have outlived them
  */
-public record FamilyStatus(UnitRecord record, List<UnitStatus> members, boolean isUnstopped) {
+public record UnitFamilyStatus(UnitRecord record, List<UnitStatus> members, boolean isUnstopped) {
     /** Asks for all units and their parts in one call, and returns the states by the names asked for. */
-    public static Map<String, FamilyStatus> query(Systemctl systemctl, UnitRecords records, Collection<String> units)
-            throws IOException {
+    public static Map<String, UnitFamilyStatus> query(
+            Systemctl systemctl, UnitRecords records, Collection<String> units) throws IOException {
         List<UnitRecord> all = new ArrayList<>();
         for (String unit : units) {
             all.add(records.of(unit));
         }
         Map<String, UnitStatus> states = UnitStatus.query(
                 systemctl, all.stream().flatMap(each -> each.members().stream()).toList());
-        Map<String, FamilyStatus> families = new LinkedHashMap<>();
+        Map<String, UnitFamilyStatus> families = new LinkedHashMap<>();
         for (UnitRecord record : all) {
             List<UnitStatus> members = record.members().stream()
                     .map(member -> Objects.requireNonNull(states.get(member)))
@@ -37,7 +37,7 @@ public record FamilyStatus(UnitRecord record, List<UnitStatus> members, boolean 
                     || members.stream()
                             .filter(record::mayDelegate)
                             .anyMatch(each -> each.mayHaveLostItsWork() || each.mayHaveLeftContainers());
-            families.put(record.unit(), new FamilyStatus(record, members, isUnstopped));
+            families.put(record.unit(), new UnitFamilyStatus(record, members, isUnstopped));
         }
         return families;
     }

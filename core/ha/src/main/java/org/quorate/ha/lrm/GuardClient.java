@@ -28,18 +28,18 @@ import org.quorate.ha.lease.GuardedService;
 import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.lease.Roster;
 import org.quorate.ha.spi.HaEnvironment;
-import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.FenceDeviceState;
 import org.quorate.ha.status.FenceDeviceStates;
 import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.LeaseObstacle;
 import org.quorate.ha.status.LeaseReport;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.NodeObservation;
+import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceState;
-import org.quorate.ha.status.Testimony;
 
 /** The LRM's side of its node's guard: it configures the guard, has it get a lease, and tells it which services to protect. */
-final class LeaseHold {
+final class GuardClient {
     /** A master of Proxmox VE fences no node that is in the ring. The LRMs of those get this long to go back to their locks. */
     private static final long MIXED_GRACE_MILLIS = 30_000;
 
@@ -72,7 +72,7 @@ final class LeaseHold {
     /** The end of an extension that the guard has not confirmed, but may yet get. */
     private long pendingExtension;
 
-    LeaseHold(HaEnvironment env, LeaseMode leases, LocalServices services, RejoinGate gate, StatusReader statuses) {
+    GuardClient(HaEnvironment env, LeaseMode leases, LocalServices services, RejoinGate gate, StatusReader statuses) {
         this.statuses = statuses;
         this.env = env;
         this.leases = leases;
@@ -84,7 +84,7 @@ final class LeaseHold {
     /** Brings the guard up to date with the configuration. The LRM calls this at the start of each round. */
     void update() {
         updateExcept(reports.skippable());
-        if (!leases.areAllPresentInforming()) {
+        if (!leases.areAllPresentVersionsKnown()) {
             // The selection went by the guard's previous answer.
             readSkippedReports();
         }
@@ -182,14 +182,14 @@ final class LeaseHold {
         if (!leases.isOn() || env.machine().isLeavingLeases()) {
             return leases.isOn() ? LeaseObstacle.MIXED : leases.obstacle();
         }
-        if (hasFenceDevice || keepsLease || needsNobody() || isResetInTime()) {
+        if (hasFenceDevice || keepsLease || isBlockingAlone() || isResetInTime()) {
             return LeaseObstacle.NONE;
         }
         return known != null && known.hasWatchdog() ? LeaseObstacle.VIRTUAL_MACHINE : LeaseObstacle.NO_WATCHDOG;
     }
 
     /** Returns whether the node alone is a blocking set, so that its lease never ends. */
-    private boolean needsNobody() {
+    private boolean isBlockingAlone() {
         return leases.roster().isPresent()
                 && leases.idOf(env.node()).isPresent()
                 && leases.roster()
@@ -212,7 +212,7 @@ final class LeaseHold {
                         .isPresent();
         // A node that has lost its watchdog has no lock to go back to, but must still stop and move its services.
         boolean mayLease = obstacle == LeaseObstacle.NONE || (obstacle == LeaseObstacle.NO_WATCHDOG && isRunning());
-        return mayLease && (hasVotes || (protectsServices() && promise() != GuardState.LEASED));
+        return mayLease && (hasVotes || (protectsServices() && leasedState() != GuardState.LEASED));
     }
 
     /** Returns whether the guard has been given services, and has not been released from them. */
@@ -235,8 +235,8 @@ final class LeaseHold {
     }
 
     /** Returns what a guard with services promises. */
-    GuardState promise() {
-        return isResetInTime() && !needsNobody() ? GuardState.LEASED : GuardState.LEASED_WITHOUT_RESET;
+    GuardState leasedState() {
+        return isResetInTime() && !isBlockingAlone() ? GuardState.LEASED : GuardState.LEASED_WITHOUT_RESET;
     }
 
     /** Returns whether the lease depends on the file system now, because too few guards answer. */
@@ -329,8 +329,8 @@ final class LeaseHold {
             throw new HaException("no master has written its status");
         }
         List<GuardedService> list = servicesToResume(status);
-        if (!insist(new GuardRequest.Run(list, since))) {
-            throw new HaException("the guard has lost its lease, or is still killing a frozen service");
+        if (!sendWithRetries(new GuardRequest.Run(list, since))) {
+            throw new HaException("the guard has lost its lease, or is still killing a paused service");
         }
         registered = list;
     }
@@ -339,7 +339,7 @@ final class LeaseHold {
     boolean covers(ManagerStatus status) {
         return isRunning()
                 && !needsExtension()
-                && leases.areAllPresentInforming()
+                && leases.areAllPresentVersionsKnown()
                 && status.masterNode != null
                 && services(status, _ -> true).equals(registered)
                 && isAccepted(new GuardRequest.Update(registered));
@@ -356,24 +356,24 @@ final class LeaseHold {
     }
 
     /**
-     * Ends the lease. Frozen services continue if they still belong here.
+     * Ends the lease. Paused services continue if they still belong here.
      *
      * @param status read after the write that withdrew the promise, and without a request to fence this node
      * @throws HaException if the guard refuses
      */
     void release(ManagerStatus status) {
-        if (!insist(new GuardRequest.Release(servicesToResume(status)))) {
+        if (!sendWithRetries(new GuardRequest.Release(servicesToResume(status)))) {
             throw new HaException("the guard does not answer, or is still containing the services");
         }
     }
 
-    /** Ends the lease of a node on which no service runs but frozen ones, which are killed. Returns whether that has worked. */
+    /** Ends the lease of a node on which no service runs but paused ones, which are killed. Returns whether that has worked. */
     boolean discard() {
-        return insist(isContained() ? new GuardRequest.Discard() : new GuardRequest.Release(List.of()));
+        return sendWithRetries(isContained() ? new GuardRequest.Discard() : new GuardRequest.Release(List.of()));
     }
 
-    /** A guard refuses while it kills frozen services, which takes a moment. */
-    private boolean insist(GuardRequest request) {
+    /** A guard refuses while it kills paused services, which takes a moment. */
+    private boolean sendWithRetries(GuardRequest request) {
         for (long waited = 0; !isAccepted(request); waited += POLL_MILLIS) {
             if (waited >= ACQUIRE_MILLIS || !isContained()) {
                 return false;
@@ -383,7 +383,7 @@ final class LeaseHold {
         return true;
     }
 
-    /** To thaw a service is to start it, so it waits for the same checks. */
+    /** To resume a service is to start it, so it waits for the same checks. */
     private List<GuardedService> servicesToResume(ManagerStatus status) {
         if (isContained() && !status.servicesOn(env.node()).isEmpty()) {
             gate.update(status);
@@ -407,13 +407,13 @@ final class LeaseHold {
         status.services.forEach((sid, entry) -> {
             boolean isOwn = entry.node.equals(env.node());
             boolean mayRun = isOwn || env.node().equals(entry.target) || !services.isKnownToBeAbsent(sid);
-            if (mayRun && entry.custody != Custody.PROBING) {
+            if (mayRun && entry.runState != RunState.PROBING) {
                 list.add(new GuardedService(
                         sid,
                         entry.token,
                         resources.order().onIsolation(sid),
                         resources.order().depth(sid),
-                        isOwn && entry.custody != Custody.STOPPED && isAdmitted.test(sid)));
+                        isOwn && entry.runState != RunState.STOPPED && isAdmitted.test(sid)));
             }
         });
         return list;
@@ -436,7 +436,7 @@ final class LeaseHold {
                 .map(Map.Entry::getKey)
                 .toList();
         // To give services up helps only if another node can take them over.
-        boolean maySurrender = !isDetached && (promise() == GuardState.LEASED || hasFenceDevice);
+        boolean maySurrender = !isDetached && (leasedState() == GuardState.LEASED || hasFenceDevice);
         long now = env.clock().monotonicMillis();
         boolean isReported = isAccepted(new GuardRequest.Progress(
                 maySurrender,
@@ -455,7 +455,7 @@ final class LeaseHold {
     }
 
     /** Returns what the node knows apart from the files. */
-    Testimony testimony() {
+    NodeObservation observation() {
         SortedMap<Integer, Long> expired = new TreeMap<>();
         leases.guard()
                 .filter(guard -> guard.peers().newest().equals(leases.newest()))
@@ -464,7 +464,7 @@ final class LeaseHold {
                         expired.put(node, guard.now() - end);
                     }
                 }));
-        return services.testify(leases.newest(), expired, gate.isSettled());
+        return services.observation(leases.newest(), expired, gate.isSettled());
     }
 
     /** Returns what lrm_status says about the guard, or null if the node has none that others may count on. */
@@ -483,17 +483,17 @@ final class LeaseHold {
                 isDetached,
                 lacksPeers ? LeaseObstacle.UNREACHABLE : obstacle,
                 unreachable,
-                frozenOnSharedStorage(),
+                pausableOnSharedStorage(),
                 env.machine().isVirtual(),
                 hasFenceDevice,
                 leases.idOf(env.node()).orElse(0));
     }
 
-    private SortedMap<String, String> frozenOnSharedStorage() {
-        SortedSet<String> frozen = new TreeSet<>();
+    private SortedMap<String, String> pausableOnSharedStorage() {
+        SortedSet<String> pausable = new TreeSet<>();
         registered.stream()
                 .filter(service -> service.onIsolation() == OnIsolation.FREEZE)
-                .forEach(service -> frozen.add(service.sid()));
-        return protectsServices() ? env.machine().sharedStorageOf(frozen) : new TreeMap<>();
+                .forEach(service -> pausable.add(service.sid()));
+        return protectsServices() ? env.machine().sharedStorageOf(pausable) : new TreeMap<>();
     }
 }

@@ -11,14 +11,14 @@ import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
-/** Reports services that have stayed frozen for longer than a restart takes. */
-public final class FrozenServiceCheck extends HealthCheck {
+/** Reports services that have stayed in the state {@code freeze} for longer than a restart takes. */
+public final class UnmanagedServiceCheck extends HealthCheck {
     private static final Duration LONG = Duration.ofMinutes(10);
 
-    public FrozenServiceCheck() {
-        super("QR-HA-005", DoctorCheckStage.CONSEQUENCE, "HA services have been frozen for a long time", """
-                The master freezes the services of a node while its HA daemons restart, or while it reboots. This node has not come
-                back for ten minutes. A frozen service is not recovered on another node by itself. Start the node and its HA daemons. If
+    public UnmanagedServiceCheck() {
+        super("QR-HA-005", DoctorCheckStage.CONSEQUENCE, "HA services have been unmanaged for a long time", """
+                The services of a node are unmanaged (state freeze) while its HA daemons restart, or while it reboots. This node has not come
+                back for ten minutes. Such a service is not recovered on another node by itself. Start the node and its HA daemons. If
                 the node will not come back, power it off and run 'ha-manager confirm-off' for it.
                 """);
     }
@@ -33,18 +33,18 @@ public final class FrozenServiceCheck extends HealthCheck {
             return;
         }
         for (HaClusterState.Node node : ha.state().nodes()) {
-            List<HaClusterState.Service> frozen = ha.state().in("freeze").stream()
+            List<HaClusterState.Service> unmanaged = ha.state().in("freeze").stream()
                     .filter(service -> service.node().equals(node.name()))
                     .toList();
             long ageMs = ha.ageMs(node.name(), node.lrmMs());
-            if (frozen.isEmpty() || node.lrmMs() == 0 || ageMs < LONG.toMillis()) {
+            if (unmanaged.isEmpty() || node.lrmMs() == 0 || ageMs < LONG.toMillis()) {
                 continue;
             }
             exam.report(
                             ha.isMember(node.name()) ? Severity.WARNING : Severity.FAILURE,
                             ha.id(node.name()),
-                            "HA does not recover the frozen services of " + ha.title(node.name()))
-                    .because("frozen: " + HaFixCommands.some(frozen))
+                            "HA does not recover the unmanaged services of " + ha.title(node.name()))
+                    .because("in the state freeze: " + HaFixCommands.some(unmanaged))
                     .because("its LRM last wrote its status " + TextFormatting.duration(ageMs) + " ago, in the mode "
                             + node.mode())
                     .suggestFix(

@@ -10,10 +10,10 @@ import java.util.TreeSet;
 import org.quorate.ha.config.Rule;
 
 /** Positive rules that are connected by shared resources (spec 75 §6.2). */
-record PositiveCluster(List<Rule.ResourceAffinity> rules, SortedSet<String> resources) {
+record PositiveAffinityGroup(List<Rule.ResourceAffinity> rules, SortedSet<String> resources) {
     /** Forms the clusters in one pass, as Proxmox does. They are never joined afterwards, so two may share a resource. */
-    static List<PositiveCluster> of(List<Rule> rules) {
-        List<PositiveCluster> clusters = new ArrayList<>();
+    static List<PositiveAffinityGroup> of(List<Rule> rules) {
+        List<PositiveAffinityGroup> clusters = new ArrayList<>();
         Map<String, Integer> firstCluster = new HashMap<>();
         for (Rule.ResourceAffinity rule : RuleChecks.affinities(rules, true).stream()
                 .filter(each -> !each.resources().isEmpty())
@@ -25,7 +25,7 @@ record PositiveCluster(List<Rule.ResourceAffinity> rules, SortedSet<String> reso
                     .min()
                     .orElseThrow();
             if (index == clusters.size()) {
-                clusters.add(new PositiveCluster(new ArrayList<>(), new TreeSet<>()));
+                clusters.add(new PositiveAffinityGroup(new ArrayList<>(), new TreeSet<>()));
             }
             clusters.get(index).rules().add(rule);
             clusters.get(index).resources().addAll(rule.resources());

@@ -17,13 +17,13 @@ import org.quorate.ha.lease.GuardStatus;
 import org.quorate.ha.lease.Heartbeat;
 import org.quorate.ha.lease.Roster;
 import org.quorate.ha.lease.WatchdogTimeouts;
-import org.quorate.ha.watchdog.WatchdogMultiplexer;
+import org.quorate.ha.watchdog.WatchdogClientTable;
 
 /**
- * One process of the real watchdog multiplexer, and of the real guard if the machine has one, from opening the device until it is
+ * One watchdog-mux process, with the real client table and with the real guard if the machine has one, from opening the device until it is
  * killed. The device is fed only if both agree.
  */
-final class SimulatedMultiplexer {
+final class SimulatedGuardProcess {
     private static final WatchdogTimeouts TIMEOUTS = new WatchdogTimeouts(
             1, SimulatedWatchdogDevice.USUAL_TIMEOUT_SECONDS, SimulatedWatchdogDevice.USUAL_TIMEOUT_SECONDS);
 
@@ -33,7 +33,7 @@ final class SimulatedMultiplexer {
     private final HaSimulation all;
     private final HaMachine machine;
     private final SimulatedWatchdogDevice device;
-    private final WatchdogMultiplexer logic;
+    private final WatchdogClientTable logic;
 
     /** What is waiting in the sockets while the process is paused or being replaced. */
     private final Queue<Runnable> unread = new ArrayDeque<>();
@@ -54,11 +54,11 @@ final class SimulatedMultiplexer {
     private boolean isOver;
     private int clients;
 
-    SimulatedMultiplexer(HaSimulation all, HaMachine machine, SimulatedWatchdogDevice device) {
+    SimulatedGuardProcess(HaSimulation all, HaMachine machine, SimulatedWatchdogDevice device) {
         this.all = all;
         this.machine = machine;
         this.device = device;
-        logic = new WatchdogMultiplexer((level, message) -> {
+        logic = new WatchdogClientTable((level, message) -> {
             if (level == Level.ERROR) {
                 all.note(machine.nodeId(), "watchdog-mux: " + message);
             }
@@ -146,9 +146,9 @@ final class SimulatedMultiplexer {
         return status;
     }
 
-    void workDone(Set<String> leftFrozen) {
+    void workDone(Set<String> leftPaused) {
         Guard running = requireNonNull(guard);
-        running.workDone(leftFrozen);
+        running.workDone(leftPaused);
         turn(running);
     }
 
@@ -234,7 +234,7 @@ final class SimulatedMultiplexer {
         return guard == null || !isReading() ? Optional.empty() : guard.config().map(GuardConfig::roster);
     }
 
-    // ---- the clients of the multiplexer
+    // ---- the clients of watchdog-mux
 
     boolean acceptsClients() {
         return acceptsClients;

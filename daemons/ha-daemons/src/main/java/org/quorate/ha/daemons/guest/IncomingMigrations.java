@@ -9,7 +9,7 @@ import org.quorate.ha.daemons.guest.GuestProcesses.Qemu;
  * Tracks the last step of incoming migrations, in which the VM's file is here and still locked. Their task is on another node, so only
  * the time shows that it has died. Any thread may call it.
  */
-final class Arrivals {
+final class IncomingMigrations {
     private record Arrival(Qemu qemu, long sinceNanos, boolean isComplete) {}
 
     private final Map<String, Arrival> byId = new ConcurrentHashMap<>();

@@ -10,11 +10,11 @@ import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
-/** Reports services that are frozen on isolation although they use shared storage. */
-public final class FreezeOnSharedStorageCheck extends HealthCheck {
+/** Reports services that are paused on isolation although they use shared storage. */
+public final class PauseOnSharedStorageCheck extends HealthCheck {
 
-    public FreezeOnSharedStorageCheck() {
-        super("QR-HA-014", DoctorCheckStage.RISK, "A service that is frozen on isolation uses shared storage", """
+    public PauseOnSharedStorageCheck() {
+        super("QR-HA-014", DoctorCheckStage.RISK, "A service that is paused on isolation uses shared storage", """
                 With on-isolation freeze, an isolated node stops the processes of a service, but its kernel can still write their cached
                 data after another node has started the service. On shared storage that can destroy data, unless the storage checks the
                 fencing token. Set on-isolation to reset for such a service.

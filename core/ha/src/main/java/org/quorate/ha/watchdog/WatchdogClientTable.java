@@ -11,8 +11,8 @@ import org.quorate.ha.HaTimes;
  * Decides whether the watchdog device may be fed, on behalf of several clients (spec 75 §10.2). Once one client has expired or died, the
  * answer is no until the machine is reset. All times are milliseconds of the monotonic clock.
  */
-public final class WatchdogMultiplexer {
-    /** The greatest number of clients, as in Proxmox's multiplexer. */
+public final class WatchdogClientTable {
+    /** The greatest number of clients, as in Proxmox's watchdog-mux. */
     public static final int MAX_CLIENTS = 98;
 
     private static final long WARNING_AGE = HaTimes.CLIENT_TIMEOUT - 10_000;
@@ -46,7 +46,7 @@ public final class WatchdogMultiplexer {
     private final Map<Integer, Client> clients = new LinkedHashMap<>();
     private boolean expired;
 
-    public WatchdogMultiplexer(Listener listener) {
+    public WatchdogClientTable(Listener listener) {
         this.listener = listener;
     }
 

@@ -10,14 +10,14 @@ import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.OffConfirmation;
 
 /** Decides for one daemon which confirmations that a node is off still hold. */
-final class Confirmations {
+final class OffConfirmations {
     private final HaEnvironment env;
     private final LeaseMode leases;
 
     /** The first timestamp that was seen of each observer's lrm_status. Only a later file tells the observer's present boot. */
     private final Map<String, Long> firstSeen = new HashMap<>();
 
-    Confirmations(HaEnvironment env, LeaseMode leases) {
+    OffConfirmations(HaEnvironment env, LeaseMode leases) {
         this.env = env;
         this.leases = leases;
     }

@@ -10,20 +10,21 @@ import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.finding.Finding;
 
-class FrozenServiceCheckTest {
+class UnmanagedServiceCheckTest {
     @Test
     void aNodeThatDoesNotComeBack() {
-        assertThat(frozenFor(700_000).report().findings())
-                .filteredOn(finding -> finding.code().equals(new FrozenServiceCheck().code()))
+        assertThat(unmanagedFor(700_000).report().findings())
+                .filteredOn(finding -> finding.code().equals(new UnmanagedServiceCheck().code()))
                 .singleElement()
-                .satisfies(finding -> assertThat(finding.evidence()).contains("frozen: systemd:web.service"));
+                .satisfies(
+                        finding -> assertThat(finding.evidence()).contains("in the state freeze: systemd:web.service"));
     }
 
     @Test
     void aRebootIsNotLong() {
-        assertThat(frozenFor(240_000).report().findings())
+        assertThat(unmanagedFor(240_000).report().findings())
                 .extracting(Finding::code)
-                .doesNotContain(new FrozenServiceCheck().code());
+                .doesNotContain(new UnmanagedServiceCheck().code());
     }
 
     @Test
@@ -36,7 +37,7 @@ class FrozenServiceCheckTest {
                 .anyMatch(symptom -> symptom.headline().contains("confirm-off"));
     }
 
-    private static FakeClusterFacts frozenFor(long millis) {
+    private static FakeClusterFacts unmanagedFor(long millis) {
         return healthy()
                 .all(SERVICE + "state", "freeze")
                 .all(PVHP3 + "lrm_ms", NOW - millis)

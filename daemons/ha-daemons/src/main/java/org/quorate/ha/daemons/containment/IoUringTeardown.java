@@ -16,7 +16,7 @@ import org.quorate.host.KernelFiles;
  * unlike for those of native AIO, and neither fsync nor syncfs waits for them. A worker thread of the kernel does, for each ring. This
  * finds those workers, and so covers all kinds of storage and processes that have died unobserved, but no I/O of a living process.
  */
-record RingTeardown(Path proc) {
+record IoUringTeardown(Path proc) {
     private static final String KTHREADD = "2";
 
     /** What the file {@code wchan} has for a thread that runs, or for all threads if the kernel does not disclose where they sleep. */

@@ -8,14 +8,14 @@ import java.util.Map;
 import org.quorate.ha.StatusVersion;
 import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.lease.Roster;
-import org.quorate.ha.status.Testimony;
+import org.quorate.ha.status.NodeObservation;
 
 /**
  * Proves the end of a lease from what the LRMs have written, for when heartbeats do not get through or the votes have changed. A write of
  * manager_status takes the place of a heartbeat's request, and each lrm_status that names it or a later version is a reply. All times are on the
  * clock of the master's guard.
  */
-final class ExpiryTestimonies {
+final class FileExpiryProof {
     /** An LRM answers within 10 s, and a master in a hurry writes every second. */
     private static final int REMEMBERED_WRITES = 32;
 
@@ -34,15 +34,15 @@ final class ExpiryTestimonies {
      * Returns whether a majority had no lease granted to the node at one moment after this time.
      *
      * @param roster has the votes by which the node counts its lease
-     * @param now a time after the testimonies were read
+     * @param now a time after the observations were read
      */
-    boolean proveExpiry(int node, Roster roster, Map<Integer, Testimony> byVoter, long after, long now) {
+    boolean proveExpiry(int node, Roster roster, Map<Integer, NodeObservation> byVoter, long after, long now) {
         for (Write write : writes) {
-            Map<Integer, Testimony> replies = new HashMap<>(byVoter);
+            Map<Integer, NodeObservation> replies = new HashMap<>(byVoter);
             replies.values()
-                    .removeIf(testimony ->
-                            testimony.newest().term() != write.version().term()
-                                    || testimony.newest().isOlderThan(write.version()));
+                    .removeIf(observation ->
+                            observation.newest().term() != write.version().term()
+                                    || observation.newest().isOlderThan(write.version()));
             if (write.beganAt() > after && showExpiry(node, roster, replies, now - write.beganAt() + 1)) {
                 return true;
             }
@@ -51,7 +51,7 @@ final class ExpiryTestimonies {
     }
 
     /** Returns whether a majority had granted the node no lease for this long, by the reader's clock. */
-    static boolean showExpiry(int node, Roster roster, Map<Integer, Testimony> byVoter, long millis) {
+    static boolean showExpiry(int node, Roster roster, Map<Integer, NodeObservation> byVoter, long millis) {
         List<Integer> voters = byVoter.entrySet().stream()
                 .filter(each -> each.getValue().expired().getOrDefault(node, 0L) >= LeaseTimes.withDrift(millis))
                 .map(Map.Entry::getKey)

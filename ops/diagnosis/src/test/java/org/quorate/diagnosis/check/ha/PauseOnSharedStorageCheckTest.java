@@ -8,11 +8,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.finding.Severity;
 
-class FreezeOnSharedStorageCheckTest {
+class PauseOnSharedStorageCheckTest {
     @Test
     void theCommandChangesTheService() {
         assertThat(leased().all(PVHP3 + "guard/frozen_on_shared_storage", Map.of("vm:100", "ceph"))
-                        .first(new FreezeOnSharedStorageCheck(), Severity.WARNING)
+                        .first(new PauseOnSharedStorageCheck(), Severity.WARNING)
                         .command())
                 .contains("set vm:100 --on-isolation reset");
     }
