@@ -79,7 +79,8 @@ with_dependencies() {
         END { visit(start) }' "${modules[@]/%//pom.xml}"
 }
 
-# Passes those lines through that end with the path of a file on which the result of the shard $1 depends.
+# Passes those lines through that end with the path of a file on which the result of the shard $1 depends. Of the tests'
+# classes, those are the ones that it uses, and those that set up the shared disks.
 inputs_of() {
     local module=${shard_module[$1]} used
     used="pom.xml|.mvn|$(with_dependencies "$module")"
@@ -87,7 +88,7 @@ inputs_of() {
     sources=$(with_used_sources <<<"${shard_sources[$1]}") awk -v used="^($used)(/|\$)" -v module="$module/" '
         BEGIN { for (i = split(ENVIRON["sources"], list); i > 0; i--) sources[list[i]] }
         { path = $0; sub(/^[0-9a-f]+  /, "", path) }
-        path in sources || (path ~ used && (path !~ /\/src\/test\/java\// || (index(path, module) == 1 && path !~ /Test\.java$/)))'
+        path in sources || (path ~ used && (path !~ /\/src\/test\/java\// || (index(path, module) == 1 && path ~ /SetUp\.java$/)))'
 }
 
 # Prints the checksum and the path of each file of the working tree, whether it is committed or not.

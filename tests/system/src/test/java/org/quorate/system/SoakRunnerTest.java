@@ -143,6 +143,16 @@ class SoakRunnerTest {
     }
 
     @Test
+    void aSupportClassMakesOnlyTheShardsStaleThatUseItDirectlyOrNot() {
+        project.output(
+                "cd core/c/src/test/java; echo Direct >>CTest.java; echo Indirect >Direct.java; touch Indirect.java");
+        project.output(
+                "./check --soak; touch core/b/src/test/java/Unused.java; echo >>core/c/src/test/java/Indirect.java");
+
+        assertThat(started(project.output("./check --soak"))).containsExactly("c");
+    }
+
+    @Test
     void aFailureIsRecordedBeforeItsShardEnds() {
         project.output("sed -i '/^shard=/a echo \"<<< FAILURE!\"' ../bin/mvn; touch ../a.hangs");
 
