@@ -131,7 +131,8 @@ lock_tree() {
 
 # Builds the selected modules, and then runs their tests with the function $1.
 build_and() {
-    rm -rf "$logs"/*.log ./*/*/target/surefire-reports
+    # Maven would leave the jars of an earlier version among those that go into the package.
+    rm -rf "$logs"/*.log ./*/*/target/surefire-reports ops/cli/target/dist
     [ ${#selected[@]} -gt 0 ] || return 0
     provide_packages 8>&-
     say "building; the logs go to ${logs#"$root"/}"

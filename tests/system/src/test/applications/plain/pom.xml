@@ -12,12 +12,12 @@
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>quorate-client</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>1.0.0</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>quorate-testkit</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>1.0.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ApplicationBuildTest {
     private static final Path SOURCES = Path.of("../..").toAbsolutePath().normalize();
     private static final int LIMIT_SECONDS = 600;
-    private static final String VERSION = "0.1.0-SNAPSHOT";
 
     @TempDir
     Path directory;
@@ -121,9 +120,12 @@ class ApplicationBuildTest {
                 .contains("tests=\"1\"", "errors=\"0\"", "skipped=\"0\"", "failures=\"0\"");
 
         maven(clone, "install", "-Dunchecked", "-pl", "api/client,api/embedded,api/testkit,daemons/pmxcfs", "-am");
-        Path client = directory.resolve("repository/org/quorate/quorate-client/" + VERSION);
-        assertThat(client.resolve("quorate-client-" + VERSION + "-sources.jar")).isNotEmptyFile();
-        assertThat(client.resolve("quorate-client-" + VERSION + "-javadoc.jar")).isNotEmptyFile();
+        String version = ExternalCommand.of("sed", "-n", "s|^  <version>\\(.*\\)</version>|\\1|p", clone + "/pom.xml")
+                .output()
+                .strip();
+        Path client = directory.resolve("repository/org/quorate/quorate-client/" + version);
+        assertThat(client.resolve("quorate-client-" + version + "-sources.jar")).isNotEmptyFile();
+        assertThat(client.resolve("quorate-client-" + version + "-javadoc.jar")).isNotEmptyFile();
         for (String application : List.of("modular", "plain")) {
             maven(applications.resolve(application), "clean", "package");
         }

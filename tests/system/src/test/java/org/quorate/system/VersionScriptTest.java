@@ -93,12 +93,15 @@ class VersionScriptTest {
         // This is how packages were numbered before the version had a commit.
         String before = "0.1.0~20270131120000";
         int second = 0;
-        for (String mavenVersion : List.of("0.1.0-SNAPSHOT", "0.1.0-SNAPSHOT", "0.1.0", "0.1.1-SNAPSHOT")) {
-            commit(mavenVersion, "2027-01-31T12:00:0" + second++ + "Z");
+        for (String heading : List.of(
+                "0.1.0-SNAPSHOT", "0.1.0 (unreleased)", "0.1.0 (unreleased)", "0.1.0 (2027-01-31)", "0.1.1-SNAPSHOT")) {
+            shell("echo '## " + heading + "' >>tree/CHANGELOG.md");
+            commit(heading.replaceFirst(" .*", ""), "2027-01-31T12:00:0" + second++ + "Z");
             String version = versionOf("tree");
             ExternalCommand.Outcome compared = ExternalCommand.of("dpkg", "--compare-versions", before, "lt", version)
                     .run();
             assertThat(compared).as("%s < %s", before, version).isEqualTo(new ExternalCommand.Outcome(0, "", ""));
+            assertThat(version.contains("~")).as(heading).isEqualTo(!heading.contains("2027"));
             before = version;
         }
     }
