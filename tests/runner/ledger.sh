@@ -120,19 +120,32 @@ show_former_failures() {
     done
 }
 
+show_shard() {
+    local line
+    if [ -z "${last_result[$1]:-}" ]; then
+        printf '%-28s never run\n' "$1"
+        return
+    fi
+    line=$(describe "$1")
+    [ "${last_seconds[$1]}" -le $SHARD_SECONDS ] || line+="  too long: split it"
+    ! is_stale "$1" || line+="  stale: $(changed_inputs "$1") changed"
+    echo "$line"
+}
+
+show_shards_without_current_pass() {
+    local name
+    for name in "${shards[@]}"; do
+        is_current "$name" || show_shard "$name"
+    done
+    show_former_failures
+}
+
 # Prints a line for each shard and a summary. It fails unless the latest run of each has passed.
 soak_status() {
-    local name line passed=0 stale=0
+    local name passed=0 stale=0
     for name in "${shards[@]}"; do
-        if [ -z "${last_result[$name]:-}" ]; then
-            printf '%-28s never run\n' "$name"
-            continue
-        fi
-        line=$(describe "$name")
-        [ "${last_seconds[$name]}" -le $SHARD_SECONDS ] || line+="  too long: split it"
-        ! is_stale "$name" || line+="  stale: $(changed_inputs "$name") changed"
-        echo "$line"
-        if [ "${last_result[$name]}" = passed ]; then
+        show_shard "$name"
+        if [ "${last_result[$name]:-}" = passed ]; then
             passed=$((passed + 1))
             ! is_stale "$name" || stale=$((stale + 1))
         fi

@@ -27,6 +27,7 @@ class.Gfs2InQemuTest          corosync
 "shellcheck"                  shellcheck
 "lintian"                     lintian
 "apt-extracttemplates"        apt-utils
+"jq"                          jq
 "spin"                        spin gcc libc6-dev
 '
 
