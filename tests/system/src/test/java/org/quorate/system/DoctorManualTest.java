@@ -12,9 +12,9 @@ import org.quorate.diagnosis.DoctorReportFormatter;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.history.ClusterTimeline;
 
-/** The examples in the doctor's manual are what the commands print for the facts of recorded drills. */
+/** The examples on the manual's page about monitoring are what the commands print for the facts of recorded drills. */
 class DoctorManualTest {
-    private static final Path MANUAL = Path.of("../../docs/operating/doctor.md");
+    private static final Path MANUAL = Path.of("../../docs/operating/monitoring.md");
 
     @Test
     void theReportIsThatOfABlockedPort() throws IOException {

@@ -22,8 +22,8 @@ class AllChecksTest {
     private static final String HEAD = """
             # Findings
 
-            This page explains each finding code of [`quorate doctor`](../operating/doctor.md). `quorate explain CODE` prints the same text.
-            The page is [generated from the code](../../CONTRIBUTING.md#add-a-check-of-the-doctor).
+            This page explains each finding code of [`quorate doctor`](doctor.md). `quorate explain CODE` prints the same text.
+            The page is [generated from the code](../internals/recipes.md#add-a-check-of-the-doctor).
             """;
 
     @Test
