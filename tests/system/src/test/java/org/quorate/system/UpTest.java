@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests {@code quorate up} with shared files from the first command to the last, as root and as an unprivileged user.
- * The commands run in private namespaces, so that nothing else on the machine interferes.
+ * Tests {@code quorate up} where {@link GettingStartedTest} does not: without HA, without privileges, and with
+ * missing processes.
  */
 class UpTest extends LocalClusterTest {
     private ExternalCommand.Outcome write(int node, String content) {
@@ -49,11 +49,6 @@ class UpTest extends LocalClusterTest {
         assertThat(in("ip", "address", "flush", "dev", "lo").succeeded()).isTrue();
         assertThat(in("ip", "link", "set", "lo", "down").succeeded()).isTrue();
         assertThat(quorate("up", "--no-follow").stderr()).contains("127.0.0.1 is not an address of this machine");
-    }
-
-    @Test
-    void filesAreSharedWithQuorumByRoot() {
-        filesAreSharedWithQuorum();
     }
 
     @Test
