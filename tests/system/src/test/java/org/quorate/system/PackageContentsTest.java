@@ -42,8 +42,8 @@ class PackageContentsTest extends InteropTest {
     }
 
     @Test
-    void itHasTheChangelogAndTheSecurityPolicy() {
-        assertThat(files()).contains(DOCUMENTS + "CHANGELOG.md", DOCUMENTS + "SECURITY.md");
+    void itHasTheChangelogTheSecurityPolicyAndTheBenchmarkPage() {
+        assertThat(files()).contains(DOCUMENTS + "CHANGELOG.md", DOCUMENTS + "SECURITY.md", DOCUMENTS + "benchmark.md");
     }
 
     @Test
