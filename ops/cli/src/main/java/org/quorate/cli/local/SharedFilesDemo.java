@@ -133,7 +133,7 @@ final class SharedFilesDemo {
                 With fewer than %d of the %d nodes there is no quorum, and the files are read-only. To try it:
                   $ %s
                   $ %s    # is refused
-                  $ %s    # now the write works
+                  $ %s    # after a few seconds, the write works
                 """.formatted(nodes / 2 + 1, nodes, onEach("kill", others), write, onEach("start", others));
     }
 
