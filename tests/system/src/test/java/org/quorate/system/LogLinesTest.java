@@ -27,6 +27,8 @@ class LogLinesTest extends InteropTest {
     /** The lines that may differ between the implementations, each with its reason. */
     private enum Difference {
         BUILD(null, "MAIN", "Corosync built-in features: .*"),
+        /** Where the limit cannot be raised, as in a container, Quorate still locks its memory if CAP_IPC_LOCK allows that. */
+        MEMORY_LIMIT(null, "MAIN", "Could not increase RLIMIT_MEMLOCK, .*"),
         /** Quorate has no crypto plugins. */
         PLUGIN(REAL, "KNET", "common: crypto_nss.so has been loaded from .*"),
         /**
