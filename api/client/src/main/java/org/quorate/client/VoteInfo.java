@@ -1,6 +1,7 @@
 package org.quorate.client;
 
 import java.util.Set;
+import org.quorate.base.VotequorumFlag;
 
 /**
  * The vote information about one node, as the local node sees it (spec 40 §13).
@@ -42,27 +43,38 @@ public record VoteInfo(
         LEAVING
     }
 
-    /** The votequorum flags, in the order of their protocol bits, starting at bit 0. */
+    /** The votequorum flags. */
     public enum Flag {
         /** The cluster has two nodes, and one of them is enough for quorum. */
-        TWO_NODE,
+        TWO_NODE(VotequorumFlag.TWO_NODE),
         /** This partition has quorum and may write. */
-        QUORATE,
+        QUORATE(VotequorumFlag.QUORATE),
         /** The cluster becomes quorate for the first time only after all nodes have been seen. */
-        WAIT_FOR_ALL,
+        WAIT_FOR_ALL(VotequorumFlag.WAIT_FOR_ALL),
         /** The expected votes are lowered as the membership shrinks. */
-        LAST_MAN_STANDING,
+        LAST_MAN_STANDING(VotequorumFlag.LAST_MAN_STANDING),
         /** If the cluster splits evenly, one of the two partitions is quorate. */
-        AUTO_TIE_BREAKER,
+        AUTO_TIE_BREAKER(VotequorumFlag.AUTO_TIE_BREAKER),
         /** The expected votes are lowered when a node leaves cleanly. */
-        ALLOW_DOWNSCALE,
+        ALLOW_DOWNSCALE(VotequorumFlag.ALLOW_DOWNSCALE),
         /** A quorum device is registered. */
-        DEVICE_REGISTERED,
+        DEVICE_REGISTERED(VotequorumFlag.QDEVICE_REGISTERED),
         /** The quorum device has polled within its timeout. */
-        DEVICE_ALIVE,
+        DEVICE_ALIVE(VotequorumFlag.QDEVICE_ALIVE),
         /** The quorum device votes for this partition. */
-        DEVICE_CAST_VOTE,
+        DEVICE_CAST_VOTE(VotequorumFlag.QDEVICE_CAST_VOTE),
         /** The partition for which the quorum device votes wins. */
-        DEVICE_MASTER_WINS
+        DEVICE_MASTER_WINS(VotequorumFlag.QDEVICE_MASTER_WINS);
+
+        private final int bit;
+
+        Flag(VotequorumFlag flag) {
+            bit = flag.bit();
+        }
+
+        /** Returns the mask of this flag in votequorum's protocol. */
+        public int bit() {
+            return bit;
+        }
     }
 }

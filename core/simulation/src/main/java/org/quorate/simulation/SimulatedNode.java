@@ -158,7 +158,7 @@ public final class SimulatedNode implements NodeOutputs {
         cluster.onFault();
     }
 
-    /** Returns the votes that corosync.conf gives this node. */
+    /** Returns the votes that corosync.conf gives this node. The invariants use it, so it shares no code with the product. */
     public int configuredVotes() {
         for (Map.Entry<String, CmapValue> entry :
                 cmap.withPrefix("nodelist.node.").entrySet()) {

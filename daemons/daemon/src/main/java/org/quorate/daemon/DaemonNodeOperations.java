@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import org.quorate.base.IpAddress;
 import org.quorate.base.StatusCode;
+import org.quorate.base.VotequorumFlag;
 import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.config.cmap.Cmap;
@@ -92,15 +93,15 @@ final class DaemonNodeOperations implements NodeOperations, EventLoopHook {
 
     private static Set<QuorumStatus.QdeviceFlag> deviceFlags(VotequorumInfo votes) {
         Set<QuorumStatus.QdeviceFlag> flags = EnumSet.noneOf(QuorumStatus.QdeviceFlag.class);
-        add(flags, votes, VotequorumInfo.QDEVICE_REGISTERED, QuorumStatus.QdeviceFlag.REGISTERED);
-        add(flags, votes, VotequorumInfo.QDEVICE_ALIVE, QuorumStatus.QdeviceFlag.ALIVE);
-        add(flags, votes, VotequorumInfo.QDEVICE_CAST_VOTE, QuorumStatus.QdeviceFlag.CAST_VOTE);
-        add(flags, votes, VotequorumInfo.QDEVICE_MASTER_WINS, QuorumStatus.QdeviceFlag.MASTER_WINS);
+        add(flags, votes, VotequorumFlag.QDEVICE_REGISTERED, QuorumStatus.QdeviceFlag.REGISTERED);
+        add(flags, votes, VotequorumFlag.QDEVICE_ALIVE, QuorumStatus.QdeviceFlag.ALIVE);
+        add(flags, votes, VotequorumFlag.QDEVICE_CAST_VOTE, QuorumStatus.QdeviceFlag.CAST_VOTE);
+        add(flags, votes, VotequorumFlag.QDEVICE_MASTER_WINS, QuorumStatus.QdeviceFlag.MASTER_WINS);
         return flags;
     }
 
-    private static <F> void add(Set<F> flags, VotequorumInfo info, int bit, F flag) {
-        if (info.has(bit)) {
+    private static <F> void add(Set<F> flags, VotequorumInfo info, VotequorumFlag reported, F flag) {
+        if (info.has(reported)) {
             flags.add(flag);
         }
     }

@@ -18,7 +18,7 @@ class FirewallTest extends InteropTest {
 
     @Test
     void aStrangerIsShutOutTheRingStaysAndTheSwitchTakesRulesBack() {
-        RingSettings settings = RingSettings.quick().with("token", "3000").withHeartbeats(200, 1000);
+        RingSettings settings = RingSettings.patient();
         try (Cluster cluster = Cluster.of("firewall", settings, REAL, QUORATE, REAL)) {
             cluster.list(List.of(1, 2), settings);
             ClusterNode guarded = cluster.node(2);

@@ -47,12 +47,10 @@ public record VotequorumRequests<E extends Exception>(IpcServiceCaller<E> calls)
 
     private static Set<VoteInfo.Flag> flags(int bits) {
         Set<VoteInfo.Flag> flags = EnumSet.noneOf(VoteInfo.Flag.class);
-        int bit = 1;
         for (VoteInfo.Flag flag : VoteInfo.Flag.values()) {
-            if ((bits & bit) != 0) {
+            if ((bits & flag.bit()) != 0) {
                 flags.add(flag);
             }
-            bit <<= 1;
         }
         return flags;
     }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.base.JoinCounts;
+import org.quorate.base.VotequorumFlag;
 import org.quorate.clusterfs.commit.WriteAuthority;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.replication.VoteLayout;
@@ -43,21 +44,20 @@ public record WriteQuorumRule(
 
     private static final int DEFAULT = 1;
 
-    // These are bits of the flags that votequorum reports to its clients (spec 40 §13).
-    private static final int TWO_NODE = 1;
-    private static final int LAST_MAN_STANDING = 8;
-    private static final int AUTO_TIE_BREAKER = 16;
-    private static final int ALLOW_DOWNSCALE = 32;
-    private static final int QDEVICE_REGISTERED = 64;
-    private static final int QDEVICE_MASTER_WINS = 512;
-
     /** The flags with which quorum depends on more than the sum of the members' votes. */
-    private static final int MORE_THAN_ARITHMETIC =
-            TWO_NODE | LAST_MAN_STANDING | AUTO_TIE_BREAKER | QDEVICE_REGISTERED;
+    private static final int MORE_THAN_ARITHMETIC = VotequorumFlag.mask(
+            VotequorumFlag.TWO_NODE,
+            VotequorumFlag.LAST_MAN_STANDING,
+            VotequorumFlag.AUTO_TIE_BREAKER,
+            VotequorumFlag.QDEVICE_REGISTERED);
 
     /** The flags with which a partition can be quorate without a majority of the configured votes. */
-    private static final int WITHOUT_MAJORITY =
-            TWO_NODE | LAST_MAN_STANDING | ALLOW_DOWNSCALE | AUTO_TIE_BREAKER | QDEVICE_MASTER_WINS;
+    private static final int WITHOUT_MAJORITY = VotequorumFlag.mask(
+            VotequorumFlag.TWO_NODE,
+            VotequorumFlag.LAST_MAN_STANDING,
+            VotequorumFlag.ALLOW_DOWNSCALE,
+            VotequorumFlag.AUTO_TIE_BREAKER,
+            VotequorumFlag.QDEVICE_MASTER_WINS);
 
     /**
      * What votequorum reports for the local node (spec 40 §13).
@@ -160,11 +160,7 @@ public record WriteQuorumRule(
     }
 
     private long total() {
-        long total = 0;
-        for (int each : votes.values()) {
-            total += each;
-        }
-        return total;
+        return VoteLayout.totalOf(votes);
     }
 
     private static Set<Integer> nodeIds(List<CpgProcessId> members) {
@@ -179,7 +175,7 @@ public record WriteQuorumRule(
     public boolean holdsWith(List<CpgProcessId> members) {
         return needed == 0
                 || nodeIds(members).stream()
-                                .mapToInt(node -> votes.getOrDefault(node, DEFAULT))
+                                .mapToLong(node -> votes.getOrDefault(node, DEFAULT))
                                 .sum()
                         >= needed;
     }

@@ -1,5 +1,8 @@
 package org.quorate.clusterfs.replication;
 
+import java.util.Optional;
+import java.util.function.Function;
+
 /**
  * The settings on which it depends how long a QDevice's vote can take to reach the survivor of a failure.
  *
@@ -14,6 +17,13 @@ public record QdeviceTimeouts(long timeout, long syncTimeout) {
 
     /** A handover takes 2.4 timeouts. */
     private static final int HANDOVER_TIMEOUTS = 3;
+
+    /** Reads the timeouts through a function that looks up a number in cmap. */
+    public static QdeviceTimeouts read(Function<String, Optional<Long>> cmap) {
+        return new QdeviceTimeouts(
+                cmap.apply("quorum.device.timeout").orElse(DEFAULT.timeout),
+                cmap.apply("quorum.device.sync_timeout").orElse(DEFAULT.syncTimeout));
+    }
 
     /** Returns an upper bound of the handover delay, in ms. */
     public long handoverMillis() {

@@ -1,5 +1,8 @@
 package org.quorate.clusterfs.replication;
 
+import java.util.Optional;
+import java.util.function.Function;
+
 /**
  * The effective timeouts of the running ring, which grow with the number of nodes.
  *
@@ -18,6 +21,13 @@ public record RingTimeouts(long token, long consensus) {
 
     /** A call must fail before a lock that its caller has just taken can expire, or the caller would go on beside the next holder. */
     private static final long LONGEST_SECONDS = 110;
+
+    /** Reads the timeouts through a function that looks up a number in cmap. */
+    public static RingTimeouts read(Function<String, Optional<Long>> cmap) {
+        return new RingTimeouts(
+                cmap.apply(TOKEN_KEY).orElse(UNKNOWN.token),
+                cmap.apply(CONSENSUS_KEY).orElse(UNKNOWN.consensus));
+    }
 
     /** Returns for how many seconds the loss of a node may hold up writes (docs/operating/guarantees.md, "The call timeout"). */
     public long recoverySeconds(QdeviceTimeouts device) {

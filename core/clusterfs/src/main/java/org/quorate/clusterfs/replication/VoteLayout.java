@@ -24,6 +24,15 @@ public record VoteLayout(
     /** The layout when nothing is known about the nodes. */
     public static final VoteLayout UNKNOWN = new VoteLayout(Map.of(), Set.of(), JoinCounts.NONE, 0, false, false);
 
+    /** Returns the sum of the votes of all nodes. */
+    public static long totalOf(Map<Integer, Integer> votes) {
+        long total = 0;
+        for (int each : votes.values()) {
+            total += each;
+        }
+        return total;
+    }
+
     LastTerm.Voters voters() {
         return new LastTerm.Voters(
                 votes.keySet().stream()
@@ -34,12 +43,12 @@ public record VoteLayout(
 
     /** Returns whether every majority of the nodes' votes includes one of these nodes. */
     boolean isInEveryMajority(Set<Integer> nodes) {
-        return !votes.isEmpty() && 2 * votesOf(nodes) >= votesOf(votes.keySet());
+        return !votes.isEmpty() && 2 * votesOf(nodes) >= totalOf(votes);
     }
 
     /** Returns whether these nodes have more than half of the nodes' votes. */
     public boolean isMajority(Set<Integer> nodes) {
-        return 2 * votesOf(nodes) > votesOf(votes.keySet());
+        return 2 * votesOf(nodes) > totalOf(votes);
     }
 
     boolean mayBeQuorate(Set<Integer> nodes) {

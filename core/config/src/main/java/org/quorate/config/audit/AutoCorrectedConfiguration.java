@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.quorate.config.VotingConfig;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.file.LenientConfParser;
@@ -60,6 +61,10 @@ final class AutoCorrectedConfiguration {
 
     ConfigKeyValues values() {
         return EffectiveValue.valuesOf(map);
+    }
+
+    VotingConfig votes() {
+        return VotingConfig.of(map);
     }
 
     /** Returns the keys that start with the prefix, in a list that is not affected by later changes to the map. */

@@ -7,6 +7,7 @@ import org.quorate.base.IpAddress;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.Member;
 import org.quorate.config.Transport;
+import org.quorate.config.VotingConfig;
 import org.quorate.config.key.ConfigKey;
 import org.quorate.config.key.ConfigKeyValues;
 import org.quorate.config.key.QuorumConfigKeys;
@@ -147,8 +148,8 @@ final class ClusterConfigWarnings {
     }
 
     private void quorum() {
-        ConfiguredVotes votes = ConfiguredVotes.of(draft);
-        int nodes = votes.ofNodes().size();
+        VotingConfig votes = draft.votes();
+        int nodes = votes.nodes().size();
         if (values.given(QuorumConfigKeys.PROVIDER) == null) {
             if (nodes > 1) {
                 warn(
@@ -160,29 +161,30 @@ final class ClusterConfigWarnings {
             return;
         }
         long expected = values.number(QuorumConfigKeys.EXPECTED_VOTES);
-        if (expected != 0 && expected != votes.total()) {
+        if (expected != 0 && expected != votes.totalVotes()) {
             warn(
-                    WarningCode.EXPECTED_VOTES_DIFFER.with(expected, votes.total()),
+                    WarningCode.EXPECTED_VOTES_DIFFER.with(expected, votes.totalVotes()),
                     QuorumConfigKeys.EXPECTED_VOTES,
-                    "expected_votes is " + expected + ", but there are " + votes.total() + " votes",
+                    "expected_votes is " + expected + ", but there are " + votes.totalVotes() + " votes",
                     "Remove the line: the expected votes follow from the node list");
         }
         if (values.isOn(QuorumConfigKeys.AUTO_TIE_BREAKER)) {
             tieBreaker(votes);
         } else if (values.isOn(QuorumConfigKeys.TWO_NODE)) {
             twoNode(nodes);
-        } else if (votes.total() == 2 && nodes == 2) {
+        } else if (votes.totalVotes() == 2 && nodes == 2) {
             warn(
                     WarningCode.TWO_VOTES.with(),
                     QuorumConfigKeys.PROVIDER,
                     "With two votes, the cluster loses quorum when either node fails",
                     "Add a third node, or " + DEVICE);
-        } else if (votes.total() % 2 == 0 && nodes > 1) {
+        } else if (votes.totalVotes() % 2 == 0 && nodes > 1) {
             warn(
-                    WarningCode.EVEN_VOTES.with(votes.total()),
+                    WarningCode.EVEN_VOTES.with(votes.totalVotes()),
                     QuorumConfigKeys.PROVIDER,
-                    "There are " + votes.total() + " votes: if the cluster splits evenly, neither partition is quorate",
-                    votes.ofDevice() == 0
+                    "There are " + votes.totalVotes()
+                            + " votes: if the cluster splits evenly, neither partition is quorate",
+                    votes.deviceVotes() == 0
                             ? "Add a node, a quorum device or 'auto_tie_breaker: 1'"
                             : "Remove the quorum device: it is meant for an even number of nodes");
         }
@@ -219,7 +221,7 @@ final class ClusterConfigWarnings {
         }
     }
 
-    private void tieBreaker(ConfiguredVotes votes) {
+    private void tieBreaker(VotingConfig votes) {
         if (values.isOn(QuorumConfigKeys.TWO_NODE)) {
             warn(
                     WarningCode.TWO_NODE_IGNORED.with(),
@@ -227,15 +229,15 @@ final class ClusterConfigWarnings {
                     "two_node is disabled by auto_tie_breaker",
                     "Remove one of them");
         }
-        if (votes.total() % 2 != 0) {
+        if (votes.totalVotes() % 2 != 0) {
             String effect = values.isOn(QuorumConfigKeys.WAIT_FOR_ALL)
                     ? "two partitions can both be quorate (split brain) if the network changes twice"
                     : "the option is disabled";
             warn(
                     WarningCode.TIE_BREAKER_WITH_ODD_VOTES.with(
-                            votes.total(), values.isOn(QuorumConfigKeys.WAIT_FOR_ALL)),
+                            votes.totalVotes(), values.isOn(QuorumConfigKeys.WAIT_FOR_ALL)),
                     QuorumConfigKeys.AUTO_TIE_BREAKER,
-                    "auto_tie_breaker with " + votes.total() + " votes: " + effect,
+                    "auto_tie_breaker with " + votes.totalVotes() + " votes: " + effect,
                     "Remove the line: an odd number of votes cannot tie");
         }
         String chosen = values.text(QuorumConfigKeys.AUTO_TIE_BREAKER_NODE);

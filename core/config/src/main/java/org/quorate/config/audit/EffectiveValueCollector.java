@@ -49,10 +49,10 @@ final class EffectiveValueCollector {
         AutoCorrectedConfiguration draft = audit.draft();
         ConfigKey key = value.key();
         if (key.equals(QuorumConfigKeys.EXPECTED_VOTES)) {
-            return Long.toString(ConfiguredVotes.of(draft).total());
+            return Long.toString(draft.votes().totalVotes());
         }
         if (key.equals(QuorumConfigKeys.DEVICE_VOTES)) {
-            return Long.toString(ConfiguredVotes.of(draft).ofDevice());
+            return Long.toString(draft.votes().deviceVotes());
         }
         if (key.equals(QuorumConfigKeys.WAIT_FOR_ALL)) {
             return draft.values().text(QuorumConfigKeys.TWO_NODE);

@@ -1,6 +1,7 @@
 package org.quorate.config.audit;
 
 import java.util.List;
+import org.quorate.config.key.TotemKeys;
 
 /**
  * Reports errors in the daemon's logging and priority settings and in the files that it needs on its machine, and
@@ -12,7 +13,8 @@ final class ProcessConfigErrorAdvisor {
     private ProcessConfigErrorAdvisor() {}
 
     static void keyFile(AutoCorrectedConfiguration draft, String path, String what) {
-        String key = path.equals(draft.text("totem.secondary_keyfile")) ? "totem.secondary_keyfile" : "totem.keyfile";
+        String secondary = TotemKeys.SECONDARY_KEYFILE.path();
+        String key = path.equals(draft.text(secondary)) ? secondary : TotemKeys.KEYFILE.path();
         draft.machineError(
                 draft.has(key) ? key : "",
                 what,

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.quorate.base.IpAddress;
 import org.quorate.base.SpellingSuggestions;
+import org.quorate.config.VotingConfig;
 import org.quorate.config.key.ConfigKey;
 import org.quorate.config.key.ConfigKeyRegistry;
 import org.quorate.config.key.ConfigKeyValues;
@@ -142,11 +143,10 @@ final class QuorumDeviceConfigChecks {
                     "The algorithm ffsplit needs 'votes: 1'" + CONSEQUENCE,
                     "Write 'votes: 1' in the device section");
         }
-        for (String node : draft.nodes()) {
-            String votes = node + NodelistConfigKeys.QUORUM_VOTES.name();
-            if (draft.has(votes) && !draft.text(votes).equals("1")) {
+        for (VotingConfig.Node node : draft.votes().nodes()) {
+            if (node.votes() != 1) {
                 draft.deviceError(
-                        votes,
+                        node.prefix() + NodelistConfigKeys.QUORUM_VOTES.name(),
                         "The algorithm ffsplit needs nodes with one vote each" + CONSEQUENCE,
                         "Write 'quorum_votes: 1'");
             }

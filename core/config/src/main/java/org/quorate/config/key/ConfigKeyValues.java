@@ -49,17 +49,22 @@ public final class ConfigKeyValues {
         for (ConfigKey key : keys) {
             String text = texts.apply(key);
             if (text != null) {
-                map.set(key.path(), CmapValue.ofInteger(key.type(), unsigned(key, text)));
+                map.set(key.path(), CmapValue.ofInteger(key.type(), parseUnsigned(key.path(), text)));
             }
         }
         return of(map, nodes);
     }
 
-    private static long unsigned(ConfigKey key, String text) {
+    /**
+     * Parses an unsigned 32-bit number.
+     *
+     * @throws IllegalArgumentException if the text is anything else; the message names the key
+     */
+    public static long parseUnsigned(String key, String text) {
         try {
             return Integer.toUnsignedLong(Integer.parseUnsignedInt(text));
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException(key.path() + " is '" + text + "', which is not a number", e);
+            throw new IllegalArgumentException(key + " is '" + text + "', which is not a number", e);
         }
     }
 

@@ -3,9 +3,11 @@ package org.quorate.qdevice.device;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import org.quorate.base.IpAddress;
+import org.quorate.config.VotingConfig;
 import org.quorate.qdevice.InvalidSettingException;
 import org.quorate.qdevice.wire.QnetAlgorithmType;
 import org.quorate.qdevice.wire.QnetNodeListEntry;
@@ -19,22 +21,12 @@ record ConfiguredNodeList(List<QnetNodeListEntry> nodes, OptionalLong version) {
                     "50:50 split algorithm works only if quorum.device.votes configuration key is set to 1!");
         }
         List<QnetNodeListEntry> nodes = new ArrayList<>();
-        for (String node : map.values().keySet().stream()
-                .filter(key -> key.matches("nodelist\\.node\\.[0-9]+\\.(ring0_addr|name)"))
-                .map(key -> key.substring(0, key.lastIndexOf('.') + 1))
-                .distinct()
-                .sorted()
+        // qnetd gets the nodes in the order of cmap.
+        for (VotingConfig.Node node : VotingConfig.ofTexts(map.values()).nodes().stream()
+                .filter(each -> each.nameOrAddress().isPresent())
+                .sorted(Comparator.comparing(VotingConfig.Node::prefix))
                 .toList()) {
-            int id = id(map, node);
-            int votes = countsNodes ? map.unsigned(node + "quorum_votes", 1) : 1;
-            if (votes == 1) {
-                nodes.add(new QnetNodeListEntry(id, map.unsigned(node + "datacenterid", 0), 0));
-
-            } else {
-                throw new InvalidSettingException(
-                        "50:50 split algorithm works only if all nodes have exactly 1 vote. Node "
-                                + Integer.toUnsignedString(id) + " has " + Integer.toUnsignedString(votes) + " votes!");
-            }
+            nodes.add(entry(map, node, countsNodes));
         }
         if (nodes.isEmpty()) {
             throw new InvalidSettingException(
@@ -48,15 +40,30 @@ record ConfiguredNodeList(List<QnetNodeListEntry> nodes, OptionalLong version) {
                         : OptionalLong.empty());
     }
 
-    private static int id(CmapSettingsReader map, String node) throws InvalidSettingException {
-        int id = map.unsigned(node + "nodeid", 0);
+    private static QnetNodeListEntry entry(CmapSettingsReader map, VotingConfig.Node node, boolean needsOneVote)
+            throws InvalidSettingException {
+        try {
+            int id = id(map, node);
+            if (needsOneVote && node.votes() != 1) {
+                throw new InvalidSettingException(
+                        "50:50 split algorithm works only if all nodes have exactly 1 vote. Node "
+                                + Integer.toUnsignedString(id) + " has " + node.votes() + " votes!");
+            }
+            return new QnetNodeListEntry(id, map.unsigned(node.prefix() + "datacenterid", 0), 0);
+        } catch (IllegalArgumentException notANumber) {
+            throw new InvalidSettingException(String.valueOf(notANumber.getMessage()));
+        }
+    }
+
+    private static int id(CmapSettingsReader map, VotingConfig.Node node) throws InvalidSettingException {
+        int id = node.id();
         if (id != 0) {
             return id;
         }
-        IpAddress address = IpAddress.parseLikeLibc(map.text(node + "ring0_addr", ""));
+        IpAddress address = IpAddress.parseLikeLibc(node.addresses().getOrDefault(0, ""));
         if (address == null || address.isV6()) {
-            throw new InvalidSettingException(
-                    node + "nodeid is missing, and cannot be derived because ring0_addr is not an IPv4 address");
+            throw new InvalidSettingException(node.prefix()
+                    + "nodeid is missing, and cannot be derived because ring0_addr is not an IPv4 address");
         }
         return ByteBuffer.wrap(address.toBytes()).getInt()
                 & (map.text("totem.clear_node_high_bit", "").equals("yes") ? Integer.MAX_VALUE : -1);

@@ -42,7 +42,6 @@ public final class CmapService implements ServiceEngine, SyncParticipant, Config
     private Cmap.@Nullable Tracking versionTracking;
     private Cmap.@Nullable Tracking gatherTracking;
 
-    private long ownVersion;
     private long highestVersion;
     private boolean single = true;
     private boolean firstSync = true;
@@ -104,7 +103,6 @@ public final class CmapService implements ServiceEngine, SyncParticipant, Config
     }
 
     private void onVersionChanged() {
-        ownVersion = localVersion();
         channel.send(ServiceId.CMAP, CmapMulticast.FUNCTION, versionMessage(CmapMulticast.REASON_NEW_VERSION));
     }
 
@@ -155,8 +153,7 @@ public final class CmapService implements ServiceEngine, SyncParticipant, Config
         single = transitional.length == 0;
         // A member may have reloaded elsewhere, and a message of an aborted round can arrive before its version does.
         versionsInRing.clear();
-        ownVersion = localVersion();
-        highestVersion = ownVersion;
+        highestVersion = localVersion();
     }
 
     @Override
@@ -177,6 +174,7 @@ public final class CmapService implements ServiceEngine, SyncParticipant, Config
             return;
         }
         firstSync = false;
+        long ownVersion = localVersion();
         if (ownVersion == 0) {
             debug("My config version is 0 -> no action");
         } else if (highestVersion != ownVersion) {

@@ -2,23 +2,24 @@ package org.quorate.services.report;
 
 import java.util.EnumSet;
 import java.util.Set;
+import org.quorate.base.VotequorumFlag;
 import org.quorate.services.votequorum.VotequorumInfo;
 
 /** The flags in the Flags line of corosync-quorumtool, in the order in which they are printed. */
 public enum QuorumFlag {
-    TWO_NODE(VotequorumInfo.TWO_NODE, "2Node"),
-    QUORATE(VotequorumInfo.QUORATE, "Quorate"),
-    WAIT_FOR_ALL(VotequorumInfo.WAIT_FOR_ALL, "WaitForAll"),
-    LAST_MAN_STANDING(VotequorumInfo.LAST_MAN_STANDING, "LastManStanding"),
-    AUTO_TIE_BREAKER(VotequorumInfo.AUTO_TIE_BREAKER, "AutoTieBreaker"),
-    ALLOW_DOWNSCALE(VotequorumInfo.ALLOW_DOWNSCALE, "AllowDownscale"),
-    QDEVICE(VotequorumInfo.QDEVICE_REGISTERED, "Qdevice");
+    TWO_NODE(VotequorumFlag.TWO_NODE, "2Node"),
+    QUORATE(VotequorumFlag.QUORATE, "Quorate"),
+    WAIT_FOR_ALL(VotequorumFlag.WAIT_FOR_ALL, "WaitForAll"),
+    LAST_MAN_STANDING(VotequorumFlag.LAST_MAN_STANDING, "LastManStanding"),
+    AUTO_TIE_BREAKER(VotequorumFlag.AUTO_TIE_BREAKER, "AutoTieBreaker"),
+    ALLOW_DOWNSCALE(VotequorumFlag.ALLOW_DOWNSCALE, "AllowDownscale"),
+    QDEVICE(VotequorumFlag.QDEVICE_REGISTERED, "Qdevice");
 
-    private final int bit;
+    private final VotequorumFlag reported;
     private final String word;
 
-    QuorumFlag(int bit, String word) {
-        this.bit = bit;
+    QuorumFlag(VotequorumFlag reported, String word) {
+        this.reported = reported;
         this.word = word;
     }
 
@@ -26,7 +27,7 @@ public enum QuorumFlag {
     public static Set<QuorumFlag> of(VotequorumInfo info) {
         Set<QuorumFlag> set = EnumSet.noneOf(QuorumFlag.class);
         for (QuorumFlag flag : values()) {
-            if (info.has(flag.bit)) {
+            if (info.has(flag.reported)) {
                 set.add(flag);
             }
         }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
+import org.quorate.base.VotequorumFlag;
 import org.quorate.services.votequorum.VotequorumInfo;
 
 /**
@@ -49,10 +50,10 @@ public record QuorumtoolReport(
     public record Row(int nodeId, int votes, QdeviceState qdevice, String name) {
         public static Row of(VotequorumInfo info, String name) {
             QdeviceState qdevice = new QdeviceState(
-                    info.has(VotequorumInfo.QDEVICE_REGISTERED),
-                    info.has(VotequorumInfo.QDEVICE_ALIVE),
-                    info.has(VotequorumInfo.QDEVICE_CAST_VOTE),
-                    info.has(VotequorumInfo.QDEVICE_MASTER_WINS));
+                    info.has(VotequorumFlag.QDEVICE_REGISTERED),
+                    info.has(VotequorumFlag.QDEVICE_ALIVE),
+                    info.has(VotequorumFlag.QDEVICE_CAST_VOTE),
+                    info.has(VotequorumFlag.QDEVICE_MASTER_WINS));
             return new Row(info.nodeId(), info.votes(), qdevice, name);
         }
     }

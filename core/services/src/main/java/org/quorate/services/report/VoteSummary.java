@@ -2,6 +2,7 @@ package org.quorate.services.report;
 
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.VotequorumFlag;
 import org.quorate.services.votequorum.VotequorumInfo;
 
 /**
@@ -33,10 +34,10 @@ public record VoteSummary(
 
     /** Creates the summary from the queried node's information about itself. */
     public static VoteSummary of(VotequorumInfo local) {
-        boolean known = local.has(VotequorumInfo.QDEVICE_REGISTERED)
+        boolean known = local.has(VotequorumFlag.QDEVICE_REGISTERED)
                 || !local.qdeviceName().isEmpty();
         Device device = known
-                ? new Device(local.qdeviceName(), local.qdeviceVotes(), local.has(VotequorumInfo.QDEVICE_CAST_VOTE))
+                ? new Device(local.qdeviceName(), local.qdeviceVotes(), local.has(VotequorumFlag.QDEVICE_CAST_VOTE))
                 : null;
         return new VoteSummary(
                 local.expectedVotes(),

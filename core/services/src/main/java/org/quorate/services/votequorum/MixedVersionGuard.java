@@ -1,6 +1,5 @@
 package org.quorate.services.votequorum;
 
-import java.util.Map;
 import org.quorate.services.framework.ConfigVersions;
 
 /**
@@ -12,7 +11,6 @@ final class MixedVersionGuard {
     private final QuorumSettings settings;
     private final NodeVoteTable nodeVoteTable;
 
-    private Map<Integer, Integer> listedVotesByNode = Map.of();
     private int configuredExpectedVotes;
 
     MixedVersionGuard(ConfigVersions versions, QuorumSettings settings, NodeVoteTable nodeVoteTable) {
@@ -21,9 +19,7 @@ final class MixedVersionGuard {
         this.nodeVoteTable = nodeVoteTable;
     }
 
-    /** Records what this node's configuration says. The map is empty without a nodelist. */
-    void configure(Map<Integer, Integer> votesByNode, int expectedVotes) {
-        listedVotesByNode = votesByNode;
+    void setConfiguredExpectedVotes(int expectedVotes) {
         configuredExpectedVotes = expectedVotes;
     }
 
@@ -83,14 +79,15 @@ final class MixedVersionGuard {
     private long requiredForUnlistedVotes() {
         long surplus = 0;
         for (NodeVotes node : nodeVoteTable.voters()) {
-            if (node.isMember() && !listedVotesByNode.isEmpty() && compareWithOwnVersion(node) != 0) {
-                surplus += Math.max(0, (long) node.votes - listedVotesByNode.getOrDefault(node.nodeId, 0));
+            if (node.isMember() && !nodeVoteTable.listedVotesByNode.isEmpty() && compareWithOwnVersion(node) != 0) {
+                surplus +=
+                        Math.max(0, (long) node.votes - nodeVoteTable.listedVotesByNode.getOrDefault(node.nodeId, 0));
             }
         }
         // Lowered expected votes take the place of the listed ones.
         long listed = Math.min(
                 nodeVoteTable.highestExpectedVotes(), (long) nodeVoteTable.listedVotes + nodeVoteTable.deviceVotes);
-        return surplus == 0 ? 0 : majorityOf(listed + surplus);
+        return surplus == 0 ? 0 : VoteCount.majorityOf(listed + surplus);
     }
 
     /** Applies rule 3: the votes of members with a newer version count only towards the majority that they expect. */
@@ -103,14 +100,10 @@ final class MixedVersionGuard {
                 expectedVotes = Math.max(expectedVotes, node.reportedExpectedVotes);
             }
         }
-        return votes == 0 ? 0 : Math.min(quorum + votes, majorityOf(expectedVotes));
+        return votes == 0 ? 0 : Math.min(quorum + votes, VoteCount.majorityOf(expectedVotes));
     }
 
     private int compareWithOwnVersion(NodeVotes node) {
         return Long.compareUnsigned(node.configVersion, versions.localVersion());
-    }
-
-    private static long majorityOf(long votes) {
-        return votes / 2 + 1;
     }
 }

@@ -2,6 +2,7 @@ package org.quorate.services.votequorum;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,9 @@ final class NodeVoteTable {
 
     /** The sum of the nodelist's votes; 0 without a nodelist. */
     int listedVotes;
+
+    /** The nodelist's votes by node id; empty without a nodelist, or if an entry has no id. */
+    Map<Integer, Integer> listedVotesByNode = Map.of();
 
     private final List<NodeVotes> voters = new ArrayList<>();
 

@@ -34,7 +34,7 @@ record VoteCount(int totalVotes, int quorum) {
             boolean downscale = allowDownscale && allowDecrease;
             expected = downscale ? Math.max(evBarrier, maxExpected) : maxExpected;
         }
-        long quorum = Math.max((expected + 2) / 2, (votes + 2) / 2);
+        long quorum = majorityOf(Math.max(expected, votes));
         if (!allowDecrease) {
             quorum = Math.max(currentQuorum, quorum);
         }
@@ -42,5 +42,9 @@ record VoteCount(int totalVotes, int quorum) {
             quorum = 1;
         }
         return new VoteCount(NodeVoteTable.saturated(votes), NodeVoteTable.saturated(quorum));
+    }
+
+    static long majorityOf(long votes) {
+        return (votes + 2) / 2;
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.services.votequorum;
 
+import org.quorate.base.VotequorumFlag;
+
 /**
  * The answer of {@code getinfo} about a node (spec 30 §4.2, §4.10).
  *
@@ -22,19 +24,7 @@ public record VotequorumInfo(
         int flags,
         int qdeviceVotes,
         String qdeviceName) {
-    public static final int TWO_NODE = 1;
-    public static final int QUORATE = 2;
-    public static final int WAIT_FOR_ALL = 4;
-    public static final int LAST_MAN_STANDING = 8;
-    public static final int AUTO_TIE_BREAKER = 16;
-    public static final int ALLOW_DOWNSCALE = 32;
-    public static final int QDEVICE_REGISTERED = 64;
-    public static final int QDEVICE_ALIVE = 128;
-    public static final int QDEVICE_CAST_VOTE = 256;
-    public static final int QDEVICE_MASTER_WINS = 512;
-
-    /** Returns whether a flag bit is set. */
-    public boolean has(int flag) {
-        return (flags & flag) != 0;
+    public boolean has(VotequorumFlag flag) {
+        return (flags & flag.bit()) != 0;
     }
 }

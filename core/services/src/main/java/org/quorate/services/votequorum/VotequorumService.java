@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
+import org.quorate.base.VotequorumFlag;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.time.Timer;
@@ -167,6 +168,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         NodeVotes us = nodeVoteTable.us;
         us.votes = readResult.ownVotes();
         nodeVoteTable.listedVotes = readResult.listedVotes();
+        nodeVoteTable.listedVotesByNode = readResult.votesByNode();
         if (readResult.hasExpectedVotes()) {
             us.expectedVotes = readResult.expectedVotes();
         }
@@ -174,7 +176,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
             nodeVoteTable.deviceVotes = readResult.deviceVotes();
         }
         barriers.setConfigured(us.expectedVotes);
-        versionGuard.configure(readResult.votesByNode(), us.expectedVotes);
+        versionGuard.setConfiguredExpectedVotes(us.expectedVotes);
         publishTwoNode();
         if (!runtime) {
             quorumCalculator.setWaitingForAll(settings.waitForAll);
@@ -351,9 +353,8 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
             node.state = NodeState.LEAVING;
             recalculate(true, true);
         }
-        int acceptedVotes = versionGuard.acceptedExpectedVotes(senderNodeId, info.expectedVotes());
         if (adopt) {
-            nodeVoteTable.us.expectedVotes = acceptedVotes;
+            nodeVoteTable.us.expectedVotes = versionGuard.acceptedExpectedVotes(senderNodeId, info.expectedVotes());
         }
         boolean ownExpectation = senderQuorate || settings.expectedVotesTracking;
         node.expectedVotes = ownExpectation ? versionGuard.countedExpectedVotes(node) : nodeVoteTable.us.expectedVotes;
@@ -580,16 +581,16 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     }
 
     private int clientFlags(NodeVotes node) {
-        return bit(settings.twoNode, VotequorumInfo.TWO_NODE)
-                | bit(isQuorate(), VotequorumInfo.QUORATE)
-                | bit(settings.waitForAll, VotequorumInfo.WAIT_FOR_ALL)
-                | bit(settings.lastManStanding, VotequorumInfo.LAST_MAN_STANDING)
-                | bit(settings.tieBreaker.isOn(), VotequorumInfo.AUTO_TIE_BREAKER)
-                | bit(settings.allowDownscale, VotequorumInfo.ALLOW_DOWNSCALE)
-                | bit(node.has(VotequorumNodeFlags.QDEVICE_REGISTERED), VotequorumInfo.QDEVICE_REGISTERED)
-                | bit(node.has(VotequorumNodeFlags.QDEVICE_ALIVE), VotequorumInfo.QDEVICE_ALIVE)
-                | bit(node.has(VotequorumNodeFlags.QDEVICE_CAST_VOTE), VotequorumInfo.QDEVICE_CAST_VOTE)
-                | bit(node.has(VotequorumNodeFlags.QDEVICE_MASTER_WINS), VotequorumInfo.QDEVICE_MASTER_WINS);
+        return bit(settings.twoNode, VotequorumFlag.TWO_NODE)
+                | bit(isQuorate(), VotequorumFlag.QUORATE)
+                | bit(settings.waitForAll, VotequorumFlag.WAIT_FOR_ALL)
+                | bit(settings.lastManStanding, VotequorumFlag.LAST_MAN_STANDING)
+                | bit(settings.tieBreaker.isOn(), VotequorumFlag.AUTO_TIE_BREAKER)
+                | bit(settings.allowDownscale, VotequorumFlag.ALLOW_DOWNSCALE)
+                | bit(node.has(VotequorumNodeFlags.QDEVICE_REGISTERED), VotequorumFlag.QDEVICE_REGISTERED)
+                | bit(node.has(VotequorumNodeFlags.QDEVICE_ALIVE), VotequorumFlag.QDEVICE_ALIVE)
+                | bit(node.has(VotequorumNodeFlags.QDEVICE_CAST_VOTE), VotequorumFlag.QDEVICE_CAST_VOTE)
+                | bit(node.has(VotequorumNodeFlags.QDEVICE_MASTER_WINS), VotequorumFlag.QDEVICE_MASTER_WINS);
     }
 
     /**
@@ -675,8 +676,8 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         return new VotequorumNotification(isQuorate(), nodes);
     }
 
-    private static int bit(boolean on, int flag) {
-        return on ? flag : 0;
+    private static int bit(boolean on, VotequorumFlag flag) {
+        return on ? flag.bit() : 0;
     }
 
     private void recalculate(boolean allowDecrease, boolean byCurrentNodes) {

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
-import org.quorate.services.votequorum.VotequorumInfo;
+import org.quorate.base.VotequorumFlag;
 import org.quorate.services.votequorum.VotequorumService;
 import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.SimulatedNode;
@@ -27,7 +27,7 @@ final class ExclusiveDeviceVote {
             }
             VotequorumService votes = node.node().services().votequorum();
             return votes.device().lastSyncRingId().equals(ring)
-                    && Objects.requireNonNull(votes.getInfo(0)).has(VotequorumInfo.QDEVICE_CAST_VOTE);
+                    && Objects.requireNonNull(votes.getInfo(0)).has(VotequorumFlag.QDEVICE_CAST_VOTE);
         }
 
         @Override

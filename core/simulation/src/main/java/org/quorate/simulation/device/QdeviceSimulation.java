@@ -11,6 +11,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.quorate.base.VoteTenure;
+import org.quorate.base.VotequorumFlag;
 import org.quorate.config.key.ConfigKeyValues;
 import org.quorate.config.key.QuorumConfigKeys;
 import org.quorate.engine.CpgConfiguration;
@@ -20,7 +21,6 @@ import org.quorate.qdevice.device.QdeviceSettings;
 import org.quorate.qdevice.device.QdeviceStateMachine;
 import org.quorate.qdevice.wire.HeuristicsResult;
 import org.quorate.services.framework.ServiceId;
-import org.quorate.services.votequorum.VotequorumInfo;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.SimulationObserver;
@@ -160,7 +160,7 @@ public final class QdeviceSimulation implements SimulationObserver {
                         && processes.get(id).simulatedEventLoop.isAlive())
                 .filter(id -> !Objects.requireNonNull(
                                 cluster.node(id).node().services().votequorum().getInfo(0))
-                        .has(VotequorumInfo.QDEVICE_CAST_VOTE))
+                        .has(VotequorumFlag.QDEVICE_CAST_VOTE))
                 .toList();
     }
 

@@ -11,6 +11,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.base.RingId;
+import org.quorate.base.VotequorumFlag;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.commit.LastTerm;
 import org.quorate.services.votequorum.VotequorumInfo;
@@ -215,8 +216,8 @@ final class ReplicaHistory {
         boolean sawNoBreak =
                 isQuorate ? !heard.equals(ring) : votes.qdeviceVotes() > 0 && nowNanos <= deviceVotesUntilNanos;
         boolean hasCastingVote = votes.qdeviceVotes() > 0
-                || votes.has(VotequorumInfo.TWO_NODE)
-                || votes.has(VotequorumInfo.AUTO_TIE_BREAKER);
+                || votes.has(VotequorumFlag.TWO_NODE)
+                || votes.has(VotequorumFlag.AUTO_TIE_BREAKER);
         if (quorate && sawNoBreak && !ringNodes.containsAll(writersElsewhere) && hasCastingVote) {
             add(StaleWriteCause.MOVED_VOTE);
         }
@@ -224,7 +225,7 @@ final class ReplicaHistory {
             writersElsewhere.clear();
         }
         ring = heard;
-        if (quorate && ringNodes.size() == 1 && votes.has(VotequorumInfo.TWO_NODE)) {
+        if (quorate && ringNodes.size() == 1 && votes.has(VotequorumFlag.TWO_NODE)) {
             add(StaleWriteCause.TWO_NODE);
         }
         int allVotes = configuredVotes + votes.qdeviceVotes();

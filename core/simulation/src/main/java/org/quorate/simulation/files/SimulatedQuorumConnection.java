@@ -1,18 +1,18 @@
 package org.quorate.simulation.files;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import org.quorate.base.JoinCounts;
 import org.quorate.base.RingId;
+import org.quorate.base.VotequorumFlag;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.node.ReplicatedTreeWriter;
 import org.quorate.clusterfs.node.WriteQuorumRule;
 import org.quorate.clusterfs.replication.QdeviceTimeouts;
 import org.quorate.clusterfs.replication.RingTimeouts;
 import org.quorate.clusterfs.status.ClusterInformation;
+import org.quorate.config.VotingConfig;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.cmap.JoinCountReader;
 import org.quorate.engine.QuorumView;
@@ -27,10 +27,11 @@ final class SimulatedQuorumConnection {
      * The votequorum flags under which quorum is not a plain majority. Only {@link MajorityWrites} uses them, because
      * it must not rely on the rule that it checks to decide when a majority is needed.
      */
-    private static final int MORE_THAN_ARITHMETIC = VotequorumInfo.TWO_NODE
-            | VotequorumInfo.LAST_MAN_STANDING
-            | VotequorumInfo.AUTO_TIE_BREAKER
-            | VotequorumInfo.QDEVICE_REGISTERED;
+    private static final int MORE_THAN_ARITHMETIC = VotequorumFlag.mask(
+            VotequorumFlag.TWO_NODE,
+            VotequorumFlag.LAST_MAN_STANDING,
+            VotequorumFlag.AUTO_TIE_BREAKER,
+            VotequorumFlag.QDEVICE_REGISTERED);
 
     private final SimulatedFileSystem machine;
     private final SimulatedNode node;
@@ -231,33 +232,24 @@ final class SimulatedQuorumConnection {
         if (!hasEngine()) {
             return;
         }
-        ringTimeouts = new RingTimeouts(number(RingTimeouts.TOKEN_KEY, 0), number(RingTimeouts.CONSENSUS_KEY, 0));
-        deviceTimeouts = new QdeviceTimeouts(
-                number("quorum.device.timeout", QdeviceTimeouts.DEFAULT.timeout()),
-                number("quorum.device.sync_timeout", QdeviceTimeouts.DEFAULT.syncTimeout()));
+        ringTimeouts = RingTimeouts.read(this::number);
+        deviceTimeouts = QdeviceTimeouts.read(this::number);
         writing.timeoutsChanged(ringTimeouts, deviceTimeouts);
     }
 
-    private long number(String key, long otherwise) {
-        CmapValue value = node.node().cmap().get(key);
-        return value == null ? otherwise : value.asLong();
+    private Optional<Long> number(String key) {
+        return Optional.ofNullable(node.node().cmap().get(key)).map(CmapValue::asLong);
     }
 
     /** Returns the cluster as the engine's cmap describes it. */
     private ClusterInformation information() {
-        List<ClusterInformation.Node> nodes = new ArrayList<>();
-        SortedMap<String, CmapValue> map = node.node().cmap().withPrefix("nodelist.node.");
-        map.forEach((key, value) -> {
-            if (key.endsWith(".nodeid")) {
-                String prefix = key.substring(0, key.length() - "nodeid".length());
-                CmapValue name = map.get(prefix + "name");
-                CmapValue votes = map.get(prefix + "quorum_votes");
-                nodes.add(new ClusterInformation.Node(
-                        name == null ? "node" + value.asLong() : name.asString(),
-                        (int) value.asLong(),
-                        votes == null ? 1 : (int) votes.asLong()));
-            }
-        });
+        List<ClusterInformation.Node> nodes =
+                VotingConfig.ofValues(node.node().cmap().withPrefix(VotingConfig.NODE_PREFIX)).nodesWithId().stream()
+                        .map(each -> new ClusterInformation.Node(
+                                each.name().orElse("node" + Integer.toUnsignedString(each.id())),
+                                each.id(),
+                                each.cappedVotes()))
+                        .toList();
         return new ClusterInformation("simulated", 1, nodes);
     }
 }

@@ -4,16 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.quorate.config.key.TotemKeys.CONSENSUS_MS;
 import static org.quorate.config.key.TotemKeys.TOKEN_MS;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.quorate.config.TotemParameters;
+import org.quorate.config.VotingConfig;
 import org.quorate.config.file.ConfDocument;
 import org.quorate.config.file.ConfSyntaxException;
+import org.quorate.config.key.QuorumConfigKeys;
+import org.quorate.config.key.TotemKeys;
 import org.quorate.ha.HaException;
+import org.quorate.ha.lease.FailoverTime;
 import org.quorate.ha.lease.Roster;
 
 /**
@@ -25,53 +26,24 @@ import org.quorate.ha.lease.Roster;
 record CorosyncConf(String text, long version, Roster roster, boolean allowsLeases, boolean isTwoNode) {
     static final String PATH = "corosync.conf";
 
-    private static final long DEFAULT_DEVICE_TIMEOUT_MILLIS = 10_000;
-
     /** Reads a text. No action changes the ring's timeouts, so they are taken from a node. */
     static CorosyncConf parse(String text, TotemParameters totem) {
-        ConfDocument.Section root = document(text).root();
-        Map<String, String> keys = keysOf(root);
-        List<Roster.Member> members = nodes(root).stream()
-                .map(CorosyncConf::keysOf)
-                .map(CorosyncConf::member)
+        VotingConfig config = VotingConfig.of(document(text));
+        List<Roster.Member> members = config.nodes().stream()
+                .map(node ->
+                        new Roster.Member(node.id(), node.name().orElse("node" + node.id()), node.votes(), List.of()))
                 .toList();
-        long deviceVotes =
-                keys.containsKey("quorum.device.model") ? number(keys, "quorum.device.votes", members.size() - 1) : 0;
         long stallMillis = Math.max(
-                deviceVotes == 0 ? 0 : number(keys, "quorum.device.timeout", DEFAULT_DEVICE_TIMEOUT_MILLIS) * 6 / 5,
+                config.deviceVotes() == 0
+                        ? 0
+                        : FailoverTime.deviceMillisOf(config.number(QuorumConfigKeys.DEVICE_TIMEOUT_MS, 0)),
                 (long) totem.get(TOKEN_MS) + totem.get(CONSENSUS_MS));
-        boolean allowsLeases = members.size() <= Roster.MAX_MEMBERS
-                && Stream.of("last_man_standing", "allow_downscale", "auto_tie_breaker")
-                        .allMatch(option -> number(keys, "quorum." + option, 0) == 0);
         return new CorosyncConf(
                 text,
-                number(keys, "totem.config_version", 0),
-                new Roster(members, deviceVotes, stallMillis),
-                allowsLeases,
-                number(keys, "quorum.two_node", 0) != 0);
-    }
-
-    private static Roster.Member member(Map<String, String> keys) {
-        int id = (int) number(keys, "nodeid", 0);
-        return new Roster.Member(
-                id, keys.getOrDefault("name", "node" + id), number(keys, "quorum_votes", 1), List.of());
-    }
-
-    private static long number(Map<String, String> keys, String key, long absent) {
-        String value = keys.get(key);
-        return value == null ? absent : Long.parseLong(value);
-    }
-
-    private static Map<String, String> keysOf(ConfDocument.Section section) {
-        Map<String, String> keys = new HashMap<>();
-        for (ConfDocument.Item item : section.items()) {
-            if (item instanceof ConfDocument.Entry entry) {
-                keys.put(entry.key(), entry.value());
-            } else if (item instanceof ConfDocument.Section inner) {
-                keysOf(inner).forEach((key, value) -> keys.put(inner.name() + "." + key, value));
-            }
-        }
-        return keys;
+                config.text(TotemKeys.CONFIG_VERSION).map(Long::parseLong).orElse(0L),
+                new Roster(members, config.deviceVotes(), stallMillis),
+                members.size() <= Roster.MAX_MEMBERS && !config.relaxesMajority(),
+                config.isOn(QuorumConfigKeys.TWO_NODE));
     }
 
     private static ConfDocument document(String text) {
@@ -90,7 +62,7 @@ record CorosyncConf(String text, long version, Roster roster, boolean allowsLeas
 
     private static ConfDocument.Section node(ConfDocument.Section root, int nodeId) {
         return nodes(root).stream()
-                .filter(each -> (int) number(keysOf(each), "nodeid", 0) == nodeId)
+                .filter(each -> VotingConfig.Node.of(each).id() == nodeId)
                 .findFirst()
                 .orElseThrow(() -> new HaException("corosync.conf does not list node " + nodeId));
     }
@@ -116,7 +88,9 @@ record CorosyncConf(String text, long version, Roster roster, boolean allowsLeas
 
     /** Adds a node as another file describes it. */
     String with(int nodeId, CorosyncConf source) {
-        return next(root -> new TreeMap<>(keysOf(node(document(source.text).root(), nodeId)))
+        VotingConfig.Node added =
+                VotingConfig.Node.of(node(document(source.text).root(), nodeId));
+        return next(root -> new TreeMap<>(added.texts())
                 .forEach(root.sections("nodelist").getFirst().addSection("node")::set));
     }
 

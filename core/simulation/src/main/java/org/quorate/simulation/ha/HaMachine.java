@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
+import org.quorate.base.VotequorumFlag;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.config.Member;
@@ -701,7 +702,7 @@ public final class HaMachine {
 
     boolean hasDeviceVote() {
         VotequorumInfo info = node.isRunning() ? node.node().quorumStatus().votes() : null;
-        return info != null && info.has(VotequorumInfo.QDEVICE_CAST_VOTE);
+        return info != null && info.has(VotequorumFlag.QDEVICE_CAST_VOTE);
     }
 
     boolean isRingQuorate() {
@@ -711,9 +712,10 @@ public final class HaMachine {
     /** Returns whether the running cluster daemon grants quorum only to more than half of the configured votes. */
     boolean hasOnlyMajorityQuorums() {
         VotequorumInfo info = node.node().quorumStatus().votes();
-        int relaxed = VotequorumInfo.TWO_NODE | VotequorumInfo.LAST_MAN_STANDING | VotequorumInfo.ALLOW_DOWNSCALE;
+        int relaxed = VotequorumFlag.mask(
+                VotequorumFlag.TWO_NODE, VotequorumFlag.LAST_MAN_STANDING, VotequorumFlag.ALLOW_DOWNSCALE);
         return info != null
-                && !info.has(relaxed)
+                && (info.flags() & relaxed) == 0
                 && 2 * info.quorum() > all.configurations().newest().votes();
     }
 

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.base.VoteTenure;
+import org.quorate.base.VotequorumFlag;
 import org.quorate.engine.QuorumView;
 import org.quorate.ha.HaException;
 import org.quorate.ha.lease.Roster;
@@ -91,7 +92,7 @@ final class SimulatedClusterView implements ClusterView {
         }
         CorosyncConf conf = all.configurations().sharedOf(machine);
         long configured = conf.votes();
-        long cast = votes.has(VotequorumInfo.QDEVICE_CAST_VOTE) ? votes.qdeviceVotes() : 0;
+        long cast = votes.has(VotequorumFlag.QDEVICE_CAST_VOTE) ? votes.qdeviceVotes() : 0;
         long counted = conf.hasDevice() ? cast : 0;
         return new VoteStatus(
                 configured,
@@ -110,13 +111,13 @@ final class SimulatedClusterView implements ClusterView {
     }
 
     private static QuorumRelaxation relaxation(VotequorumInfo votes, long configured) {
-        if (votes.has(VotequorumInfo.TWO_NODE)) {
+        if (votes.has(VotequorumFlag.TWO_NODE)) {
             return QuorumRelaxation.TWO_NODE;
         }
-        if (votes.has(VotequorumInfo.LAST_MAN_STANDING)) {
+        if (votes.has(VotequorumFlag.LAST_MAN_STANDING)) {
             return QuorumRelaxation.LAST_MAN_STANDING;
         }
-        if (votes.has(VotequorumInfo.ALLOW_DOWNSCALE)) {
+        if (votes.has(VotequorumFlag.ALLOW_DOWNSCALE)) {
             return QuorumRelaxation.ALLOW_DOWNSCALE;
         }
         return 2L * votes.quorum() <= configured ? QuorumRelaxation.LOWERED_EXPECTED_VOTES : QuorumRelaxation.NONE;

@@ -7,11 +7,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.TotemParameters;
+import org.quorate.config.VotingConfig;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.file.ConfSyntaxException;
 import org.quorate.config.file.ConfigurationFileLoader;
@@ -110,8 +109,10 @@ final class CorosyncConfValidator {
      * {@code quorum} section.
      */
     boolean countVotesAlike(CorosyncConfRevision one, CorosyncConfRevision other) {
-        Optional<SortedMap<String, String>> votes = load(one).map(CorosyncConfValidator::votes);
-        return votes.isPresent() && votes.equals(load(other).map(CorosyncConfValidator::votes));
+        return load(one)
+                .map(VotingConfig::of)
+                .flatMap(votes -> load(other).map(VotingConfig::of).map(votes::hasSameVotingKeys))
+                .orElse(false);
     }
 
     /** Returns whether both revisions name the same secondary key file, or none. They differ between the steps of a key rotation. */
@@ -129,18 +130,6 @@ final class CorosyncConfValidator {
         } catch (ConfSyntaxException unreadable) {
             return Optional.empty();
         }
-    }
-
-    private static SortedMap<String, String> votes(Cmap map) {
-        SortedMap<String, String> votes = new TreeMap<>();
-        map.withPrefix("quorum.").forEach((key, value) -> votes.put(key, String.valueOf(value)));
-        map.withPrefix("nodelist.node.").forEach((key, value) -> {
-            if (key.endsWith(".nodeid")) {
-                String node = key.substring(0, key.length() - "nodeid".length());
-                votes.put("votes of " + value, String.valueOf(map.get(node + "quorum_votes")));
-            }
-        });
-        return votes;
     }
 
     private ParseResult read(byte[] content) {

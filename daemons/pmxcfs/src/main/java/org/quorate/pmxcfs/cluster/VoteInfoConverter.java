@@ -16,11 +16,8 @@ final class VoteInfoConverter {
      */
     static WriteQuorumRule rule(VoteInfo info, ClusterInformation cluster, boolean needsMajority) {
         int flags = 0;
-        int bit = 1;
-        // The flags are declared in the order of the protocol's bits.
-        for (VoteInfo.Flag flag : VoteInfo.Flag.values()) {
-            flags |= info.flags().contains(flag) ? bit : 0;
-            bit <<= 1;
+        for (VoteInfo.Flag flag : info.flags()) {
+            flags |= flag.bit();
         }
         return WriteQuorumRule.of(
                 new WriteQuorumRule.Report(

@@ -1,7 +1,6 @@
 package org.quorate.diagnosis.fact;
 
 import java.util.AbstractMap;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -11,9 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.config.VotingConfig;
+import org.quorate.config.key.TotemKeys;
 
 /** The keys of a configuration with their defaults and derived values, without secrets. */
 public record CorosyncSettings(Map<String, String> values) {
@@ -23,7 +25,6 @@ public record CorosyncSettings(Map<String, String> values) {
     private static final Pattern OF_ONE_NODE =
             Pattern.compile(".*\\.(keyfile|nodeid|bindnetaddr|mcastaddr|crypto_model)");
 
-    private static final int LINKS = 8;
     private static final int FIRST_PORT = 5405;
 
     /** Hides the command lines of the heuristics, which may contain passwords. That includes those that an older release has sent. */
@@ -81,11 +82,7 @@ public record CorosyncSettings(Map<String, String> values) {
 
     /** Returns the value of a key, or 0 if it is not set or not a number. */
     public long number(String key) {
-        try {
-            return Long.parseLong(values.getOrDefault(key, "0"));
-        } catch (NumberFormatException other) {
-            return 0;
-        }
+        return orZero(() -> Long.parseLong(values.getOrDefault(key, "0")));
     }
 
     /** Returns the node list in the order of the file. */
@@ -93,38 +90,37 @@ public record CorosyncSettings(Map<String, String> values) {
         Values parsed = (Values) values;
         List<ConfiguredNode> nodes = parsed.nodes;
         if (nodes == null) {
-            nodes = List.copyOf(parseNodes());
+            nodes = parseNodes();
             parsed.nodes = nodes;
         }
         return nodes;
     }
 
     private List<ConfiguredNode> parseNodes() {
-        List<ConfiguredNode> nodes = new ArrayList<>();
-        while (values.containsKey(nodeKey(nodes.size(), "quorum_votes"))) {
-            nodes.add(listedAt(nodes.size()));
-        }
-        return nodes;
+        return VotingConfig.ofTexts(values).nodes().stream()
+                .filter(VotingConfig.Node::hasExplicitVotes)
+                .map(CorosyncSettings::describe)
+                .toList();
     }
 
-    private ConfiguredNode listedAt(int position) {
-        SortedMap<Integer, String> addresses = new TreeMap<>();
-        for (int link = 0; link < LINKS; link++) {
-            String address = text(nodeKey(position, "ring" + link + "_addr"));
-            if (!address.isEmpty()) {
-                addresses.put(link, address);
-            }
-        }
-        String name = text(nodeKey(position, "name"));
+    private static ConfiguredNode describe(VotingConfig.Node node) {
+        SortedMap<Integer, String> addresses = node.addresses();
+        addresses.values().removeIf(String::isEmpty);
+        String name = node.name().orElse("");
         return new ConfiguredNode(
-                number(nodeKey(position, "nodeid")),
+                orZero(() -> Integer.toUnsignedLong(node.id())),
                 name.isEmpty() && !addresses.isEmpty() ? addresses.firstEntry().getValue() : name,
-                number(nodeKey(position, "quorum_votes")),
+                orZero(node::votes),
                 Collections.unmodifiableSortedMap(addresses));
     }
 
-    private static String nodeKey(int position, String name) {
-        return "nodelist.node." + position + '.' + name;
+    /** One invalid number in a node's facts must not cost the doctor its whole report. */
+    private static long orZero(LongSupplier number) {
+        try {
+            return number.getAsLong();
+        } catch (IllegalArgumentException notANumber) {
+            return 0;
+        }
     }
 
     public Optional<ConfiguredNode> node(long id) {
@@ -196,7 +192,7 @@ public record CorosyncSettings(Map<String, String> values) {
 
     /** Returns whether a second authkey is accepted, as it is during a rotation. */
     public boolean hasSecondaryKey() {
-        return !text("totem.secondary_keyfile").isEmpty();
+        return !text(TotemKeys.SECONDARY_KEYFILE.path()).isEmpty();
     }
 
     public boolean isQdeviceTlsOff() {

@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.quorate.config.LinkParameters;
+import org.quorate.config.VotingConfig;
 import org.quorate.config.file.ConfDocument;
 import org.quorate.config.file.ConfDocument.Section;
 import org.quorate.config.file.ConfSyntaxException;
@@ -44,7 +43,7 @@ public final class EditableCorosyncConf {
             return conf;
         } catch (ConfSyntaxException e) {
             throw new OperationException(e.text());
-        } catch (NumberFormatException e) {
+        } catch (IllegalArgumentException e) {
             throw new OperationException(
                     file + ": a nodeid, quorum_votes, linknumber or config_version is not a number (" + e.getMessage()
                             + ')');
@@ -203,19 +202,13 @@ public final class EditableCorosyncConf {
         return nodes().stream().mapToInt(NodelistEntry::votes).sum();
     }
 
-    public static NodelistEntry read(Section node) {
-        SortedMap<Integer, String> addresses = new TreeMap<>();
-        for (int link = 0; link < LinkParameters.MAX_LINKS; link++) {
-            String address = node.value(addressKey(link));
-            if (address != null) {
-                addresses.put(link, address);
-            }
+    public static NodelistEntry read(Section section) {
+        VotingConfig.Node node = VotingConfig.Node.of(section);
+        if (node.votes() > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException(
+                    "a node has " + node.votes() + " votes, but the limit is " + Integer.MAX_VALUE);
         }
-        return new NodelistEntry(
-                value(node, "name", addresses.getOrDefault(0, "")),
-                Integer.parseUnsignedInt(value(node, "nodeid", "0")),
-                Integer.parseInt(value(node, "quorum_votes", "1")),
-                addresses);
+        return new NodelistEntry(node.nameOrAddress().orElse(""), node.id(), node.cappedVotes(), node.addresses());
     }
 
     /** Adds the node, or updates the node of the same name. */

@@ -1,6 +1,7 @@
 package org.quorate.management.keys;
 
 import java.util.Arrays;
+import org.quorate.config.key.TotemKeys;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.EditableCorosyncConf;
@@ -17,8 +18,8 @@ public enum AuthkeyRotationPhase {
     /** The nodes send with the new key, and also accept {@code authkey}. In this phase, that file is overwritten with the new key. */
     SENDING(StandardPaths.NEXT_AUTHKEY.toString(), StandardPaths.AUTHKEY.toString());
 
-    private static final String KEYFILE = "keyfile";
-    private static final String SECONDARY_KEYFILE = "secondary_keyfile";
+    private static final String KEYFILE = TotemKeys.KEYFILE.name();
+    private static final String SECONDARY_KEYFILE = TotemKeys.SECONDARY_KEYFILE.name();
 
     private final String keyFile;
     private final String secondaryKeyFile;

@@ -14,6 +14,7 @@ import org.quorate.client.PeerLinks;
 import org.quorate.client.ReconnectPolicy;
 import org.quorate.client.VoteInfo;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.key.TotemKeys;
 import org.quorate.management.OperationException;
 import org.quorate.management.spi.CorosyncControl;
 
@@ -79,7 +80,7 @@ final class LinuxCorosyncControl implements CorosyncControl {
     @Override
     public boolean hasSecondaryKey() throws OperationException {
         return query(cluster -> cluster.configuration()
-                .get("runtime.config.totem.secondary_keyfile")
+                .get("runtime.config." + TotemKeys.SECONDARY_KEYFILE.path())
                 .isPresent());
     }
 

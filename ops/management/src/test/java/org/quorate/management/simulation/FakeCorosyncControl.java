@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.base.StatusCode;
+import org.quorate.base.VotequorumFlag;
 import org.quorate.client.VoteInfo;
 import org.quorate.management.OperationException;
 import org.quorate.management.spi.CorosyncControl;
@@ -12,10 +13,10 @@ import org.quorate.services.votequorum.VotequorumInfo;
 
 /** The client interface of a simulated machine's corosync. */
 record FakeCorosyncControl(FakeNode node) implements CorosyncControl {
-    private static final Map<Integer, VoteInfo.Flag> FLAGS = Map.of(
-            VotequorumInfo.QDEVICE_CAST_VOTE, VoteInfo.Flag.DEVICE_CAST_VOTE,
-            VotequorumInfo.TWO_NODE, VoteInfo.Flag.TWO_NODE,
-            VotequorumInfo.WAIT_FOR_ALL, VoteInfo.Flag.WAIT_FOR_ALL);
+    private static final Map<VotequorumFlag, VoteInfo.Flag> FLAGS = Map.of(
+            VotequorumFlag.QDEVICE_CAST_VOTE, VoteInfo.Flag.DEVICE_CAST_VOTE,
+            VotequorumFlag.TWO_NODE, VoteInfo.Flag.TWO_NODE,
+            VotequorumFlag.WAIT_FOR_ALL, VoteInfo.Flag.WAIT_FOR_ALL);
 
     private FakeCorosync corosync() throws OperationException {
         if (node.corosync == null) {

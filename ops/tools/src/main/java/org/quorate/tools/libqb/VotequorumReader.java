@@ -3,6 +3,7 @@ package org.quorate.tools.libqb;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.quorate.base.VotequorumFlag;
 import org.quorate.client.request.VotequorumRequests;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.QuorumStatus.QdeviceFlag;
@@ -14,11 +15,11 @@ import org.quorate.services.votequorum.VotequorumInfo;
 record VotequorumReader(VotequorumRequests<ClusterAccessException> requests) {
     static final String PROVIDER = "corosync_votequorum";
 
-    private static final Map<QdeviceFlag, Integer> DEVICE_BITS = Map.of(
-            QdeviceFlag.REGISTERED, VotequorumInfo.QDEVICE_REGISTERED,
-            QdeviceFlag.ALIVE, VotequorumInfo.QDEVICE_ALIVE,
-            QdeviceFlag.CAST_VOTE, VotequorumInfo.QDEVICE_CAST_VOTE,
-            QdeviceFlag.MASTER_WINS, VotequorumInfo.QDEVICE_MASTER_WINS);
+    private static final Map<QdeviceFlag, VotequorumFlag> DEVICE_FLAGS = Map.of(
+            QdeviceFlag.REGISTERED, VotequorumFlag.QDEVICE_REGISTERED,
+            QdeviceFlag.ALIVE, VotequorumFlag.QDEVICE_ALIVE,
+            QdeviceFlag.CAST_VOTE, VotequorumFlag.QDEVICE_CAST_VOTE,
+            QdeviceFlag.MASTER_WINS, VotequorumFlag.QDEVICE_MASTER_WINS);
 
     VotequorumInfo ofMember(int nodeId) throws ClusterAccessException {
         VotequorumMessages.InfoResponse info = requests.info(nodeId);
@@ -37,8 +38,8 @@ record VotequorumReader(VotequorumRequests<ClusterAccessException> requests) {
 
     static Set<QdeviceFlag> deviceFlags(VotequorumInfo info) {
         Set<QdeviceFlag> flags = new HashSet<>();
-        DEVICE_BITS.forEach((flag, bit) -> {
-            if (info.has(bit)) {
+        DEVICE_FLAGS.forEach((flag, reported) -> {
+            if (info.has(reported)) {
                 flags.add(flag);
             }
         });
@@ -47,7 +48,7 @@ record VotequorumReader(VotequorumRequests<ClusterAccessException> requests) {
 
     void unregisterDevice(int localId) throws ClusterAccessException {
         VotequorumInfo local = ofMember(localId);
-        if (local.has(VotequorumInfo.QDEVICE_REGISTERED)) {
+        if (local.has(VotequorumFlag.QDEVICE_REGISTERED)) {
             requests.unregisterDevice(local.qdeviceName());
         }
     }

@@ -29,7 +29,7 @@ final class ConfiguredRoster {
             text = corosyncConf;
             isIncomplete = false;
             try {
-                roster = ConfiguredVotes.parse(corosyncConf).roster(this::resolve);
+                roster = HaVotes.parse(corosyncConf).roster(this::resolve);
             } catch (HaException invalid) {
                 // pmxcfs reports the mistake, and does not apply the file either.
                 return roster;

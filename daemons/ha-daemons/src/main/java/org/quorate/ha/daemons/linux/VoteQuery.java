@@ -16,6 +16,7 @@ import org.quorate.client.VoteInfo;
 import org.quorate.client.oneshot.ClientExceptionFactory;
 import org.quorate.client.oneshot.OneShotClient;
 import org.quorate.client.request.CmapRequests;
+import org.quorate.config.VotingConfig;
 import org.quorate.ha.HaException;
 import org.quorate.ha.spi.VoteStatus;
 import org.quorate.host.VoteTenureFile;
@@ -63,14 +64,11 @@ final class VoteQuery {
      * reaches all nodes at once and must not reset them, so the configuration in force then decides.
      */
     static VoteStatus judge(
-            Optional<String> corosyncConf,
-            Supplier<ConfiguredVotes> inForce,
-            List<Integer> members,
-            VoteInfo reported) {
+            Optional<String> corosyncConf, Supplier<HaVotes> inForce, List<Integer> members, VoteInfo reported) {
         Optional<VoteStatus> byFile;
         try {
             byFile = corosyncConf
-                    .map(ConfiguredVotes::parse)
+                    .map(HaVotes::parse)
                     .filter(file -> file.listsAll(members))
                     .map(file -> file.judge(members, reported));
         } catch (HaException invalid) {
@@ -79,7 +77,7 @@ final class VoteQuery {
         return byFile.orElseGet(() -> inForce.get().judge(members, reported));
     }
 
-    private static ConfiguredVotes inForce(OneShotClient<IOException> client) {
+    private static HaVotes inForce(OneShotClient<IOException> client) {
         Map<String, String> keys = new HashMap<>();
         try {
             for (String prefix : List.of("nodelist.", "quorum.")) {
@@ -90,7 +88,7 @@ final class VoteQuery {
         } catch (IOException e) {
             throw noAnswer(e);
         }
-        return new ConfiguredVotes(keys);
+        return new HaVotes(VotingConfig.ofTexts(keys));
     }
 
     private static final class Failures implements ClientExceptionFactory<IOException> {

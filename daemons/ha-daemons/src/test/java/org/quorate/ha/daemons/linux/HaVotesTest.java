@@ -14,13 +14,13 @@ import org.quorate.base.VoteTenure;
 import org.quorate.client.VoteInfo;
 import org.quorate.ha.spi.VoteStatus;
 
-class ConfiguredVotesTest {
-    private static ConfiguredVotes cluster(String quorum, int... votes) {
+class HaVotesTest {
+    private static HaVotes cluster(String quorum, int... votes) {
         StringBuilder text = new StringBuilder("quorum {\n" + quorum + "\n}\nnodelist {\n");
         for (int i = 0; i < votes.length; i++) {
             text.append("node {\nnodeid: %d\nquorum_votes: %d\n}\n".formatted(i + 1, votes[i]));
         }
-        return ConfiguredVotes.parse(text + "}\n");
+        return HaVotes.parse(text + "}\n");
     }
 
     private static VoteInfo reported(int total, int quorum, VoteInfo.Flag... flags) {
@@ -63,7 +63,7 @@ class ConfiguredVotesTest {
 
     @Test
     void aQdeviceIsPresentOnlyWhileItVotes() {
-        ConfiguredVotes pair = cluster("device {\nmodel: net\nvotes: 1\n}", 1, 1);
+        HaVotes pair = cluster("device {\nmodel: net\nvotes: 1\n}", 1, 1);
         assertThat(pair.judge(List.of(1), reported(2, 2, VoteInfo.Flag.DEVICE_CAST_VOTE)))
                 .isEqualTo(new VoteStatus(3, 2, NONE, 1, VoteTenure.NONE));
         assertThat(pair.judge(List.of(1), reported(1, 2))).isEqualTo(new VoteStatus(3, 1, NONE));
