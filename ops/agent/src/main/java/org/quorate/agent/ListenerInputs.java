@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.quorate.ha.store.Members;
 import org.quorate.host.ApiSettings;
 import org.quorate.host.ChangeDetector;
 import org.quorate.host.HostName;
@@ -47,7 +48,7 @@ final class ListenerInputs {
         this.locate = locate;
         this.timeout = timeout;
         hostNameFile = locate.apply(HostName.FILE);
-        membersFile = locate.apply(StandardPaths.ETC_PVE.resolve(".members"));
+        membersFile = locate.apply(StandardPaths.ETC_PVE.resolve(Members.FILE));
         machine = watch(
                 ApiSettings.FILE,
                 ApiSettings.PVEPROXY_DEFAULTS,

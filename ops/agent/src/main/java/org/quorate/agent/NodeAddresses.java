@@ -2,7 +2,6 @@ package org.quorate.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -17,11 +16,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.base.IpAddress;
+import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.ha.store.Members;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.linux.LinuxManagedHost;
-import org.quorate.management.peer.ApiJson;
 
 /**
  * Tracks the addresses of all nodes in corosync.conf. They are extracted line by line, and none is dropped while the
@@ -65,11 +65,9 @@ final class NodeAddresses {
 
     private static Optional<Set<IpAddress>> ofMembers() {
         try {
-            JsonNode members = ApiJson.parse(LinuxManagedHost.INSTANCE.files().read(EtcPve.ROOT.resolve(".members")));
-            return Optional.of(members.path("nodelist")
-                    .valueStream()
-                    .flatMap(node ->
-                            Stream.ofNullable(IpAddress.parse(node.path("ip").asText())))
+            byte[] file = LinuxManagedHost.INSTANCE.files().read(EtcPve.MEMBERS);
+            return Optional.of(Members.parseOrNone(SurrogateEscape.decode(file)).addresses().values().stream()
+                    .flatMap(address -> Stream.ofNullable(IpAddress.parse(address)))
                     .collect(Collectors.toUnmodifiableSet()));
         } catch (IOException away) {
             return Optional.empty();

@@ -14,6 +14,7 @@ import org.quorate.management.OperationException;
 import org.quorate.management.access.ApiTokens;
 import org.quorate.management.api.ClusterApi;
 import org.quorate.management.conf.PercentEncoding;
+import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.LoginTickets;
 
@@ -116,10 +117,7 @@ final class RequestAuthenticator {
     }
 
     private ApiTokens.Verifier tokens() throws OperationException {
-        return credentials
-                .current()
-                .tokens()
-                .orElseThrow(() -> new OperationException("pve configuration filesystem (pmxcfs) not mounted"));
+        return credentials.current().tokens().orElseThrow(() -> new OperationException(EtcPve.NOT_MOUNTED));
     }
 
     /**

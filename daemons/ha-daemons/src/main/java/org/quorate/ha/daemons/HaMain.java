@@ -20,7 +20,7 @@ import org.quorate.ha.daemons.guest.ProxmoxPerl;
 import org.quorate.ha.daemons.history.HaHistory;
 import org.quorate.ha.daemons.linux.GuardFrames;
 import org.quorate.ha.daemons.linux.LinuxMachine;
-import org.quorate.ha.daemons.linux.MountedFileSystem;
+import org.quorate.ha.daemons.linux.LinuxMountPoint;
 import org.quorate.ha.daemons.linux.Pve2StatusService;
 import org.quorate.ha.daemons.linux.PveClusterView;
 import org.quorate.ha.daemons.linux.SocketGuardLink;
@@ -40,6 +40,7 @@ import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.Machine;
 import org.quorate.ha.store.PveLocks;
+import org.quorate.ha.store.PveMount;
 import org.quorate.ha.store.PveStore;
 import org.quorate.host.BlockedUnits;
 import org.quorate.host.HaAutostart;
@@ -73,7 +74,8 @@ public final class HaMain {
     private static final Path UPGRADING = Path.of("/run/quorate/ha-paused");
 
     private final JournalWriter journal = new JournalWriter(System.out, _ -> {});
-    private final MountedFileSystem files = new MountedFileSystem(ETC_PVE);
+    private final LinuxMountPoint mountPoint = new LinuxMountPoint(ETC_PVE);
+    private final PveMount files = new PveMount(mountPoint);
     private final HaClock clock = new SystemHaClock();
     private final HeapShrinker heap = HeapShrinker.permitting(16, 2);
 
@@ -151,7 +153,7 @@ public final class HaMain {
     }
 
     private HaEnvironment environment(String node, HaLog log) {
-        ClusterView view = new PveClusterView(node, files, files::isQuorate, null, new Pve2StatusService());
+        ClusterView view = new PveClusterView(node, files, mountPoint::isQuorate, null, new Pve2StatusService());
         return new HaEnvironment(
                 HaPolicy.SAFE,
                 view,
@@ -175,7 +177,7 @@ public final class HaMain {
     /** Without quorum the files may be out of date, so the manager stays. */
     private boolean isNeeded() {
         try {
-            return HaAutostart.isNeeded(ETC_PVE, BlockedUnits.UNIT_DIRECTORY) || !files.isQuorate();
+            return HaAutostart.isNeeded(ETC_PVE, BlockedUnits.UNIT_DIRECTORY) || !mountPoint.isQuorate();
         } catch (IOException unknown) {
             return true;
         }

@@ -23,6 +23,7 @@ import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.Locks;
+import org.quorate.ha.store.Members;
 import org.quorate.ha.store.PveLocks;
 import org.quorate.ha.store.PveStore;
 import org.quorate.host.ProcStat;
@@ -118,8 +119,7 @@ public final class LocalHaNode {
         ClusterView view = new PveClusterView(
                 node.name(),
                 files,
-                // A pmxcfs that has not reached its daemon yet leaves this member out.
-                () -> files.read(".members").orElse("").contains("\"quorate\": 1"),
+                () -> Members.parseOrNone(files.read(Members.FILE).orElse("")).isInQuorateCluster(),
                 node.clientSockets(),
                 new EmptyStatus());
         return new HaEnvironment(

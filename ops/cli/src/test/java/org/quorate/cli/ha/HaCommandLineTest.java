@@ -178,7 +178,7 @@ final class HaCommandLineTest {
     @Test
     void aChangeFailsIfTheFileSystemStopsWhileItWaitsForTheLock() throws IOException {
         Path lock = Files.createDirectory(mount.resolve("priv/lock/domain-ha"));
-        cluster.duringPause = () -> assertThat(List.of(lock, mount.resolve(".members")))
+        cluster.duringPause = () -> assertThat(List.of(lock, mount.resolve("local")))
                 .allMatch(file -> file.toFile().delete());
         assertThat(refusal("crm-command disarm-ha freeze")).contains("not mounted");
         assertThat(lock).doesNotExist();

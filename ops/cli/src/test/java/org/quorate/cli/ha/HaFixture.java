@@ -31,10 +31,11 @@ import org.quorate.ha.status.QuorumRelaxation;
 import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
+import org.quorate.ha.store.PveMount;
 import org.quorate.ha.store.PveStore;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ha.HaHost;
-import org.quorate.management.ha.MountedFileSystem;
+import org.quorate.management.ha.ManagedMountPoint;
 import org.quorate.management.linux.LinuxManagedHost;
 import org.quorate.management.spi.HaAgents;
 import org.quorate.management.spi.HostClock;
@@ -77,6 +78,7 @@ public final class HaFixture {
         for (String directory : List.of("priv/lock", "nodes/node1", "nodes/node2", "nodes/node3")) {
             Files.createDirectories(mount.resolve(directory));
         }
+        Files.createSymbolicLink(mount.resolve("local"), Path.of("nodes/node1"));
         setMembers(true, true);
         write(".vmlist", """
                 {"version": 1, "ids": {"100": {"node": "node1", "type": "qemu"}, "101": {"node": "node1", "type": "qemu"},
@@ -215,7 +217,8 @@ public final class HaFixture {
             }
         };
         return new HaHost(
-                new MountedFileSystem(LinuxManagedHost.INSTANCE.files(), mount, LinuxManagedHost.INSTANCE.random()),
+                new PveMount(new ManagedMountPoint(
+                        LinuxManagedHost.INSTANCE.files(), mount, LinuxManagedHost.INSTANCE.random())),
                 pmxcfs(),
                 clock,
                 ZoneOffset.UTC,

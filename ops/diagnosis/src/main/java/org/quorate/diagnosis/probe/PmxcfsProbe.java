@@ -1,6 +1,5 @@
 package org.quorate.diagnosis.probe;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.fact.TrustFacts;
+import org.quorate.ha.store.Members;
 import org.quorate.host.StandardPaths;
 import org.quorate.posix.process.UnixAccounts;
 
@@ -130,10 +130,8 @@ public final class PmxcfsProbe {
             throw new IOException("a file in " + nodePaths.mount() + " could not be read");
         }
         Map<String, Boolean> online = new TreeMap<>();
-        JsonNode members = FactsJson.MAPPER.readTree(parts[1]);
-        members.path("nodelist")
-                .forEachEntry(
-                        (name, node) -> online.put(name, node.path("online").asInt() != 0));
+        Members members = Members.parse(parts[1]);
+        members.nodes().forEach(node -> online.put(node.name(), node.isOnline()));
         Map<String, Integer> guests = new TreeMap<>();
         // The names are separated by slashes, because they may contain newlines.
         Stream.of(parts[3].split("/")).filter(name -> !name.isEmpty()).forEach(name -> guests.put(name, 0));
@@ -155,9 +153,9 @@ public final class PmxcfsProbe {
                         && nodePaths.mount().equals(StandardPaths.ETC_PVE)
                 ? PmxcfsHealthQuery.ask(StandardPaths.PMXCFS_RUN.resolve("control.sock"), probeDeadline.less(50))
                 : Optional.empty();
-        boolean isLocal = facts.state() == PmxcfsFacts.State.WRITABLE && !members.has("cluster");
+        boolean isLocal = facts.state() == PmxcfsFacts.State.WRITABLE && members.cluster() == null;
         MountFacts view = new MountFacts(
-                members.path("nodename").asText(),
+                members.localNode(),
                 isLocal,
                 isLocal && isMachine ? localModePid() : 0,
                 details.confChangedMs(),

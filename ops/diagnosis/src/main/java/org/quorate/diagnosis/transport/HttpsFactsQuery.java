@@ -37,6 +37,7 @@ import org.quorate.diagnosis.probe.FactsJson;
 import org.quorate.diagnosis.probe.NodePaths;
 import org.quorate.diagnosis.probe.PmxcfsProbe;
 import org.quorate.diagnosis.probe.ProbeDeadline;
+import org.quorate.ha.store.Members;
 import org.quorate.host.ApiClient;
 import org.quorate.host.ApiSettings;
 import org.quorate.posix.net.NameResolver;
@@ -189,12 +190,8 @@ final class HttpsFactsQuery {
     static Optional<String> managementAddress(
             NodePaths site, CorosyncSettings.ConfiguredNode node, ProbeDeadline deadline) {
         try {
-            return Optional.of(FactsJson.MAPPER
-                            .readTree(PmxcfsProbe.firstOf(site, deadline, ".members"))
-                            .path("nodelist")
-                            .path(node.name())
-                            .path("ip")
-                            .asText())
+            return Members.parse(PmxcfsProbe.firstOf(site, deadline, Members.FILE))
+                    .addressOf(node.name())
                     .filter(address -> IpAddress.parse(address) != null);
         } catch (IOException noMount) {
             return Optional.empty();

@@ -7,10 +7,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
 import org.quorate.config.file.ConfDocument;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.store.Members;
 import org.quorate.ha.store.PveStore;
 import org.quorate.host.ProductVersion;
 import org.quorate.host.StandardPaths;
@@ -82,15 +84,16 @@ final class ClusterQueries {
                 .put("preferred_node", conf.requiredNode(preferred).name())
                 .put("config_digest", Secrets.digest("SHA-1", conf.toBytes()))
                 .set("totem", totem(conf, user));
-        JsonNode members = members().path("nodelist");
+        Members members = members();
         for (ConfDocument.Section section : conf.sections("nodelist", "node")) {
             String name = EditableCorosyncConf.read(section).name();
+            Optional<String> announced = members.addressOf(name);
             json.withArrayProperty("nodelist")
                     .add(entries(section)
                             .put(
                                     "pve_addr",
-                                    members.path(name).has("ip")
-                                            ? members.path(name).path("ip").asText()
+                                    announced.isPresent()
+                                            ? announced.get()
                                             : managedHost
                                                     .addressOf(name)
                                                     .map(IpAddress::toString)
@@ -105,16 +108,24 @@ final class ClusterQueries {
     }
 
     JsonNode status() throws IOException {
-        JsonNode members = members();
+        Members members = members();
         String own = managedHost.name();
         ArrayNode status = ApiJson.MAPPER.createArrayNode();
-        if (members.get("cluster") instanceof ObjectNode cluster) {
-            status.add(cluster.put("type", "cluster").put("id", "cluster"));
-            members.path("nodelist")
-                    .forEachEntry((name, node) -> status.add(node(name, own)
-                            .put("nodeid", node.path("id").asLong())
-                            .put("online", node.path("online").asInt())
-                            .put("ip", node.path("ip").textValue())));
+        Members.Cluster cluster = members.cluster();
+        if (cluster != null) {
+            status.addObject()
+                    .put("name", cluster.name())
+                    .put("version", cluster.version())
+                    .put("nodes", members.nodes().size())
+                    .put("quorate", cluster.isQuorate() ? 1 : 0)
+                    .put("type", "cluster")
+                    .put("id", "cluster");
+            for (Members.Node node : members.nodes()) {
+                status.add(node(node.name(), own)
+                        .put("nodeid", node.id())
+                        .put("online", node.isOnline() ? 1 : 0)
+                        .put("ip", node.address()));
+            }
         } else {
             status.add(node(own, own)
                     .put("nodeid", 0)
@@ -137,7 +148,7 @@ final class ClusterQueries {
         HaStates ha = new HaStates(
                 managedHost.files().text(EtcPve.ROOT.resolve(PveStore.MANAGER_STATUS)),
                 managedHost.files().text(EtcPve.ROOT.resolve(SectionFormat.RESOURCES.path())));
-        return new ClusterResources(generated(".members"), generated(".vmlist"), generated(".rrd"), ha);
+        return new ClusterResources(generated(Members.FILE), generated(".vmlist"), generated(".rrd"), ha);
     }
 
     /** As on Proxmox VE, an auditor gets only its own entries. */
@@ -157,8 +168,8 @@ final class ClusterQueries {
         return new String(files.read(EtcPve.ROOT.resolve(name)), UTF_8);
     }
 
-    JsonNode members() throws IOException {
-        return ApiJson.MAPPER.readTree(files.read(EtcPve.ROOT.resolve(".members")));
+    Members members() throws IOException {
+        return Members.parse(new String(files.read(EtcPve.MEMBERS), UTF_8));
     }
 
     JsonNode quorumDevice() throws IOException {

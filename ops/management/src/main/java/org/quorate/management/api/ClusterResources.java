@@ -6,9 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import org.quorate.ha.store.Members;
 import org.quorate.management.ha.HaStates;
 import org.quorate.management.peer.ApiJson;
 
@@ -19,14 +17,14 @@ import org.quorate.management.peer.ApiJson;
 final class ClusterResources {
     static final List<String> TYPES = List.of("vm", "storage", "node", "sdn");
 
-    private final JsonNode members;
+    private final Members members;
     private final JsonNode guests;
     private final RrdStatistics load;
     private final HaStates ha;
 
     ClusterResources(String members, String vmlist, String rrd, HaStates ha) throws IOException {
         this.ha = ha;
-        this.members = ApiJson.MAPPER.readTree(members);
+        this.members = Members.parse(members);
         this.guests = ApiJson.MAPPER.readTree(vmlist).path("ids");
         this.load = new RrdStatistics(rrd);
     }
@@ -44,23 +42,12 @@ final class ClusterResources {
                     .forEach(guest -> list.add(guest(guest.getKey(), guest.getValue())));
         }
         if (type.isEmpty() || type.equals("node")) {
-            nodesOnline().forEach((name, online) -> list.add(node(name, online)));
+            members.presence().forEach((name, online) -> list.add(node(name, online)));
         }
         if (type.isEmpty() || type.equals("storage")) {
             load.storages().forEach((id, figures) -> list.add(storage(id, figures)));
         }
         return list;
-    }
-
-    private SortedMap<String, Boolean> nodesOnline() {
-        if (!members.has("nodelist")) {
-            return new TreeMap<>(Map.of(members.path("nodename").asText(), true));
-        }
-        SortedMap<String, Boolean> online = new TreeMap<>();
-        members.path("nodelist")
-                .forEachEntry(
-                        (name, node) -> online.put(name, node.path("online").asInt() == 1));
-        return online;
     }
 
     private ObjectNode node(String name, boolean online) {

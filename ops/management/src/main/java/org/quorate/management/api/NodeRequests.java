@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.quorate.ha.store.Members;
 import org.quorate.management.OperationException;
 import org.quorate.management.ParameterFormat;
 import org.quorate.management.ParameterSchema;
@@ -174,7 +175,7 @@ final class NodeRequests {
                 .conf()
                 .node(name)
                 .orElseThrow(() -> new OperationException("no such cluster node '" + name + "'"));
-        if (cluster.members().path("nodelist").path(name).path("online").asInt() != 1) {
+        if (cluster.members().node(name).filter(Members.Node::isOnline).isEmpty()) {
             throw new OperationException("node '" + name + "' is offline");
         }
         Map<String, String> query = parameters.matching(".*");

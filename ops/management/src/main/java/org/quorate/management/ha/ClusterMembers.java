@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.ha.HaException;
 import org.quorate.ha.spi.ClusterFileSystem;
+import org.quorate.ha.store.Members;
+import org.quorate.management.host.EtcPve;
 import org.quorate.management.peer.ApiJson;
 
 /**
@@ -21,36 +23,32 @@ import org.quorate.management.peer.ApiJson;
  */
 public record ClusterMembers(
         String localNode, boolean isQuorate, SortedMap<String, Boolean> presence, Map<String, String> guestHomes) {
-    static final String FILE = ".members";
-
-    static HaException notMounted() {
-        return new HaException("pve configuration filesystem (pmxcfs) not mounted");
+    static Members file(ClusterFileSystem files) {
+        return Members.parseOrNone(files.read(Members.FILE).orElse(""));
     }
 
     /** Returns the id that a node has in corosync, or nothing if it is not a node of the cluster. */
     static OptionalInt idOf(ClusterFileSystem files, String node) {
-        JsonNode id = json(files, FILE).path("nodelist").path(node).path("id");
-        return id.isIntegralNumber() ? OptionalInt.of((int) id.asLong()) : OptionalInt.empty();
+        return file(files).node(node).stream()
+                .mapToInt(member -> (int) member.id())
+                .filter(id -> id != 0)
+                .findFirst();
     }
 
     static ClusterMembers read(ClusterFileSystem files) {
-        JsonNode members = json(files, FILE);
-        if (!members.has("nodename")) {
-            throw notMounted();
-        }
-        String localNode = members.path("nodename").asText();
-        // A node outside a cluster has no list, and always has quorum.
-        SortedMap<String, Boolean> presence = new TreeMap<>(Map.of(localNode, true));
-        members.path("nodelist")
-                .forEachEntry((name, node) -> presence.put(
-                        name, name.equals(localNode) || node.path("online").asInt() == 1));
+        Members members = file(files);
+        HaException.require(!members.localNode().isEmpty(), EtcPve.NOT_MOUNTED);
+        SortedMap<String, Boolean> presence = members.presence();
+        presence.put(members.localNode(), true);
         Map<String, String> homes = new TreeMap<>();
         json(files, ".vmlist")
                 .path("ids")
                 .forEachEntry((vmid, guest) -> homes.put(
                         sidOfGuest(guest.path("type").asText(), vmid),
                         guest.path("node").asText()));
-        return new ClusterMembers(localNode, members.at("/cluster/quorate").asInt(1) == 1, presence, homes);
+        // A node outside a cluster always has quorum.
+        boolean isQuorate = members.cluster() == null || members.isInQuorateCluster();
+        return new ClusterMembers(members.localNode(), isQuorate, presence, homes);
     }
 
     /** Returns a file as JSON, or Jackson's missing node if it is missing or malformed. */

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.quorate.ha.HaException;
 import org.quorate.ha.spi.ClusterFileSystem;
 import org.quorate.ha.spi.HaClock;
+import org.quorate.ha.store.PveMount;
 import org.quorate.host.BootId;
 import org.quorate.host.WatchdogAvailability;
 import org.quorate.host.systemd.UnitReport;
@@ -56,7 +57,7 @@ public record HaHost(
     /** Returns the host of a real node. */
     public static HaHost of(ManagedHost machine) {
         return new HaHost(
-                new MountedFileSystem(machine.files(), EtcPve.ROOT, machine.random()),
+                new PveMount(new ManagedMountPoint(machine.files(), EtcPve.ROOT, machine.random())),
                 machine.pmxcfs(),
                 machine.time(),
                 ZoneId.systemDefault(),

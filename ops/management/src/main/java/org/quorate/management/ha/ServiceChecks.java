@@ -105,10 +105,9 @@ record ServiceChecks(HaFiles files, HaHost host) {
         for (NodelistEntry node : ringNodes()) {
             node.addresses().values().forEach(text -> requireOther(address, text, "a ring address", node.name()));
         }
-        ClusterMembers.json(host.files(), ClusterMembers.FILE)
-                .path("nodelist")
-                .forEachEntry(
-                        (name, node) -> requireOther(address, node.path("ip").asText(), "the address", name));
+        ClusterMembers.file(host.files())
+                .addresses()
+                .forEach((name, text) -> requireOther(address, text, "the address", name));
     }
 
     private static void requireOther(IpAddress address, String text, String role, String node) {

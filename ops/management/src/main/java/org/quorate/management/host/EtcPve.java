@@ -1,7 +1,5 @@
 package org.quorate.management.host;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -9,6 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import org.quorate.base.RandomSource;
 import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.ha.store.Members;
+import org.quorate.ha.store.PveMount;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.EditableCorosyncConf;
@@ -20,19 +20,16 @@ public final class EtcPve {
     public static final Path PRIVATE = ROOT.resolve("priv");
     public static final Path ALERT_TARGETS = PRIVATE.resolve("alerts.json");
     public static final Path NODES = ROOT.resolve("nodes");
+    public static final Path MEMBERS = ROOT.resolve(Members.FILE);
     public static final Path COROSYNC_CONF = ROOT.resolve("corosync.conf");
+    public static final String NOT_MOUNTED = "pve configuration filesystem (pmxcfs) not mounted";
     /**
      * The infix of temporary file names. Proxmox's temporary files also end in {@code .tmp.PID}, so these names
      * additionally contain {@code pvecm}.
      */
     private static final String TEMPORARY = ".pvecm.tmp.";
 
-    private static final Path LOCAL = ROOT.resolve("local");
-
-    /** This class defers the creation of the mapper, which would take a good part of the time of {@code pvecm status}. */
-    private static final class Json {
-        static final ObjectMapper MAPPER = new ObjectMapper();
-    }
+    private static final Path LOCAL = ROOT.resolve(PveMount.LOCAL_LINK);
 
     private final ManagedHost managedHost;
     private final FileAccess files;
@@ -52,7 +49,7 @@ public final class EtcPve {
      */
     public void requireMount() throws IOException {
         if (!isMounted()) {
-            throw new OperationException("pve configuration filesystem (pmxcfs) not mounted");
+            throw new OperationException(NOT_MOUNTED);
         }
     }
 
@@ -62,9 +59,9 @@ public final class EtcPve {
                 .isPresent();
     }
 
-    /** Returns the content of {@code .members}, or Jackson's missing node if nothing is mounted. */
-    public JsonNode members() throws IOException {
-        return Json.MAPPER.readTree(files.bytes(ROOT.resolve(".members")));
+    /** Returns the content of {@code .members}, or {@link Members#NONE} if nothing is mounted. */
+    public Members members() throws IOException {
+        return Members.parse(files.text(MEMBERS));
     }
 
     /** Throws if this node has no quorum, or waits for a node with newer files. */

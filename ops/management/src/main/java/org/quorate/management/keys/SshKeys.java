@@ -2,14 +2,12 @@ package org.quorate.management.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -18,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.ha.store.Members;
 import org.quorate.host.AuthorizedKeysCopy;
 import org.quorate.host.Subprocess;
 import org.quorate.management.OperationException;
@@ -250,7 +249,7 @@ public final class SshKeys {
         if (conf.nodes().isEmpty() || hostKey().isEmpty() || managedHost.hasPveproxy()) {
             return;
         }
-        JsonNode members = managedHost.etcPve().members().path("nodelist");
+        Members members = managedHost.etcPve().members();
         try (ClusterWideLock _ = lock(operator)) {
             List<String> lines =
                     new ArrayList<>(files.text(SHARED_HOSTS).lines().toList());
@@ -265,8 +264,7 @@ public final class SshKeys {
                     String name = node.name().toLowerCase(Locale.ROOT);
                     Set<String> hosts = new LinkedHashSet<>(List.of(name));
                     hosts.addAll(node.addresses().values());
-                    Optional.ofNullable(members.path(node.name()).path("ip").textValue())
-                            .ifPresent(hosts::add);
+                    members.addressOf(node.name()).ifPresent(hosts::add);
                     lines.removeIf(line -> line.startsWith(name + ',') && line.endsWith(' ' + HOST_KEY_COMMENT));
                     lines.add(String.join(" ", String.join(",", hosts), published[1], published[2], HOST_KEY_COMMENT));
                 }

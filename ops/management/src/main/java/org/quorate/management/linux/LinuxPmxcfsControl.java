@@ -2,7 +2,6 @@ package org.quorate.management.linux;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -16,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -25,10 +23,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.quorate.ha.store.Members;
 import org.quorate.host.FsControlFrame;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
-import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.PmxcfsControl;
 import org.quorate.posix.Errno;
 import org.quorate.posix.file.DurableFile;
@@ -95,17 +93,17 @@ public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
             if (ids.isEmpty()) {
                 return List.of();
             }
-            JsonNode nodes = ApiJson.MAPPER.readTree(ask("members").orElse("")).path("nodelist");
+            Members members = Members.parse(ask("members").orElse(""));
             return ids.stream()
-                    .map(id -> new AwaitedNode(id, nameOf(id, nodes)))
+                    .map(id -> new AwaitedNode(id, nameOf(id, members)))
                     .toList();
         });
     }
 
-    private static String nameOf(long id, JsonNode nodes) {
-        return nodes.propertyStream()
-                .filter(node -> node.getValue().path("id").asInt() == (int) id)
-                .map(Map.Entry::getKey)
+    private static String nameOf(long id, Members members) {
+        return members.nodes().stream()
+                .filter(node -> (int) node.id() == (int) id)
+                .map(Members.Node::name)
                 .findFirst()
                 .orElse("");
     }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.NodelistEntry;
@@ -66,12 +65,7 @@ public final class PeerApiClient {
     private Set<String> addresses(NodelistEntry node) throws IOException {
         Set<String> addresses = new LinkedHashSet<>();
         if (managedHost.hasPveproxy()) {
-            JsonNode members = managedHost.etcPve().members();
-            Optional.ofNullable(members.path("nodelist")
-                            .path(node.name())
-                            .path("ip")
-                            .textValue())
-                    .ifPresent(addresses::add);
+            managedHost.etcPve().members().addressOf(node.name()).ifPresent(addresses::add);
         }
         addresses.addAll(node.addresses().values());
         return addresses;

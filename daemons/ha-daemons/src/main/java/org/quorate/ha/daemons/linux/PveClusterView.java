@@ -1,6 +1,7 @@
 package org.quorate.ha.daemons.linux;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.LoadFigures;
 import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.store.Members;
 import org.quorate.posix.net.NameResolver;
 
 /** The cluster as the generated files of pmxcfs and votequorum show it. It needs nothing that only Quorate's daemons offer. */
@@ -60,17 +62,11 @@ public final class PveClusterView implements ClusterView {
 
     @Override
     public void refresh() {
-        SortedMap<String, Boolean> nodes = new TreeMap<>();
-        nodeList()
-                .properties()
-                .forEach(entry -> nodes.put(
-                        entry.getKey(), entry.getValue().path("online").asInt() != 0));
-        if (nodes.isEmpty()) {
-            nodes.put(node, true);
-        }
+        SortedMap<String, Boolean> nodes = readMembers().presence();
         SortedMap<String, String> homes = new TreeMap<>();
-        for (Map.Entry<String, JsonNode> guest :
-                generated(".vmlist").path("ids").properties()) {
+        for (Map.Entry<String, JsonNode> guest : JsonDocuments.object(".vmlist", generated(".vmlist"))
+                .path("ids")
+                .properties()) {
             String type = guest.getValue().path("type").asText().equals("qemu") ? "vm:" : "ct:";
             homes.put(type + guest.getKey(), guest.getValue().path("node").asText());
         }
@@ -78,31 +74,34 @@ public final class PveClusterView implements ClusterView {
         guestHomes = Collections.unmodifiableMap(homes);
     }
 
-    /** Returns the nodes of the cluster, which are none on a machine that is in no cluster. */
-    private JsonNode nodeList() {
-        JsonNode document = generated(".members");
-        String name = document.path("nodename").asText();
+    private Members readMembers() {
+        Members file;
+        try {
+            file = Members.parse(generated(Members.FILE));
+        } catch (IOException malformed) {
+            throw new HaException(String.valueOf(malformed.getMessage()), malformed);
+        }
+        String name = file.localNode();
         if (!name.equals(node)) {
             throw new HaException("the cluster file system calls this node '" + name + "' and not '" + node
                     + "'; restart pve-cluster and quorate-ha after a change of the host name");
         }
-        JsonNode list = document.path("nodelist");
         // In local mode the file system is writable, but its locks mean nothing to the other nodes.
-        if (list.isEmpty() && files.modificationTime(COROSYNC_CONF).isPresent()) {
+        if (file.nodes().isEmpty() && files.modificationTime(COROSYNC_CONF).isPresent()) {
             throw new HaException("the cluster file system is in local mode, or has not reached corosync yet");
         }
-        return list;
+        return file;
     }
 
-    private JsonNode generated(String name) {
-        return JsonDocuments.object(name, files.read(name).orElseThrow(() -> new HaException(name + " is missing")));
+    private String generated(String name) {
+        return files.read(name).orElseThrow(() -> new HaException(name + " is missing"));
     }
 
     @Override
     public boolean isQuorate() {
         try {
             // This fails in local mode, where the file system claims to have quorum.
-            JsonNode _ = nodeList();
+            Members _ = readMembers();
             return quorate.getAsBoolean();
         } catch (HaException unknown) {
             return false;
@@ -121,7 +120,7 @@ public final class PveClusterView implements ClusterView {
 
     @Override
     public VoteStatus votes() {
-        if (nodeList().isEmpty()) {
+        if (readMembers().nodes().isEmpty()) {
             return new VoteStatus(1, 1, QuorumRelaxation.NONE);
         }
         return VoteQuery.run(clientSockets, files.read(COROSYNC_CONF));

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.ha.HaException;
-import org.quorate.ha.daemons.linux.MountedFileSystem;
+import org.quorate.ha.daemons.linux.LinuxMountPoint;
+import org.quorate.ha.store.PveMount;
 import org.quorate.ha.store.PveStore;
 
 /** Runs the real script against modules that stand in for Proxmox's, with real processes. */
@@ -64,7 +65,7 @@ class GuestDriverTest {
     private GuestDriver driver(Path directory) {
         return new GuestDriver(
                 "a",
-                new MountedFileSystem(root.resolve("etc/pve")),
+                new PveMount(new LinuxMountPoint(root.resolve("etc/pve"))),
                 new ProxmoxPerl(directory),
                 processes,
                 () -> System.nanoTime() + skippedNanos,

@@ -15,12 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.ha.HaException;
 import org.quorate.ha.spi.Load;
 import org.quorate.ha.spi.LoadFigures;
+import org.quorate.ha.store.PveMount;
 
 @SuppressWarnings("NullAway.Init") // The fields are set before each test.
 class PveClusterViewTest implements StatusService {
     private static final String ALONE = "{\n\"nodename\": \"a\",\n\"version\": 1\n}\n";
 
-    private MountedFileSystem files;
+    private PveMount files;
     private PveClusterView view;
 
     @Override
@@ -39,7 +40,7 @@ class PveClusterViewTest implements StatusService {
     @BeforeEach
     void mount(@TempDir Path mount) throws IOException {
         Files.createSymbolicLink(mount.resolve("local"), Path.of("nodes/a"));
-        files = new MountedFileSystem(mount);
+        files = new PveMount(new LinuxMountPoint(mount));
         files.write(".members", """
                 {"nodename": "a", "nodelist": {"a": {"id": 1, "online": 1}, "b": {"id": 2, "online": 0}}}""");
         files.write(".vmlist", """
@@ -50,7 +51,7 @@ class PveClusterViewTest implements StatusService {
                 pve-vm-9.0/100:9:web:running:0:1:4:2.5e-1:300:200
                 pve-vm-9.0/101:0:db:stopped:0:1:2:U:500:U
                 """);
-        view = new PveClusterView("a", files, files::isQuorate, mount.resolve("no sockets"), this);
+        view = new PveClusterView("a", files, new LinuxMountPoint(mount)::isQuorate, mount.resolve("no sockets"), this);
         view.refresh();
     }
 

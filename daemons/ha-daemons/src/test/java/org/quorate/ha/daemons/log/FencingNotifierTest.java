@@ -10,7 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.ha.daemons.guest.ProxmoxPerl;
-import org.quorate.ha.daemons.linux.MountedFileSystem;
+import org.quorate.ha.daemons.linux.LinuxMountPoint;
+import org.quorate.ha.store.PveMount;
 
 class FencingNotifierTest {
     @TempDir
@@ -24,7 +25,7 @@ class FencingNotifierTest {
         List<String> lines = new ArrayList<>();
         new FencingNotifier(
                         new ProxmoxPerl(modules),
-                        new MountedFileSystem(mount),
+                        new PveMount(new LinuxMountPoint(mount)),
                         Runnable::run,
                         (_, line) -> lines.add(line))
                 .report("b", false, "Try to fence node 'b'");

@@ -1,6 +1,5 @@
 package org.quorate.agent.alerts.linux;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -29,6 +28,7 @@ import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.probe.HaHistoryProbe;
 import org.quorate.diagnosis.probe.Patience;
 import org.quorate.diagnosis.transport.ClusterFactsCollector;
+import org.quorate.ha.store.Members;
 import org.quorate.host.HaAutostart;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
@@ -46,7 +46,7 @@ final class AlertLoop implements AlertNode.Environment {
 
     private final String name;
     private final ClusterFactsCollector cluster;
-    private final Supplier<JsonNode> members;
+    private final Supplier<Members> members;
     private final OperatorConsole log;
     private final AlertNode node;
     private final AlertProtocol protocol;
@@ -70,7 +70,7 @@ final class AlertLoop implements AlertNode.Environment {
             String name,
             AlertSettings settings,
             ClusterFactsCollector cluster,
-            Supplier<JsonNode> members,
+            Supplier<Members> members,
             OperatorConsole log) {
         this.name = name;
         this.settings = settings;

@@ -1,6 +1,5 @@
 package org.quorate.agent.alerts.linux;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.quorate.base.IpAddress;
+import org.quorate.ha.store.Members;
 import org.quorate.host.HostName;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
@@ -24,10 +24,8 @@ record AlertPeers(String cluster, Map<String, List<String>> addresses) {
     /**
      * Combines both sources, because either may be broken, and because pve-firewall admits only the addresses of the
      * nodes' names.
-     *
-     * @param members the content of {@code /etc/pve/.members}
      */
-    static AlertPeers of(String self, byte[] corosyncConf, JsonNode members) {
+    static AlertPeers of(String self, byte[] corosyncConf, Members members) {
         Optional<EditableCorosyncConf> conf = parse(corosyncConf);
         Map<String, List<String>> addresses = new TreeMap<>();
         BiConsumer<String, String> add = (node, address) -> addresses
@@ -37,12 +35,8 @@ record AlertPeers(String cluster, Map<String, List<String>> addresses) {
         for (NodelistEntry node : conf.map(EditableCorosyncConf::nodes).orElse(List.of())) {
             node.addresses().values().forEach(address -> add.accept(node.name(), address));
         }
-        members.path("nodelist").forEachEntry((node, entry) -> {
-            if (entry.hasNonNull("ip")) {
-                add.accept(node, entry.path("ip").asText());
-            }
-        });
-        String fallback = members.at("/cluster/name").asText(self);
+        members.addresses().forEach(add);
+        String fallback = members.cluster() == null ? self : members.cluster().name();
         return new AlertPeers(
                 conf.map(file -> file.totem("cluster_name", fallback)).orElse(fallback), addresses);
     }

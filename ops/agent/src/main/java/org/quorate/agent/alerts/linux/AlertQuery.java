@@ -1,7 +1,5 @@
 package org.quorate.agent.alerts.linux;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,12 +13,13 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.quorate.agent.alerts.AlertStatus;
 import org.quorate.agent.alerts.AlertTarget;
+import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.ha.store.Members;
 import org.quorate.host.StandardPaths;
 import org.quorate.host.Subprocess;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
-import org.quorate.management.peer.ApiJson;
 
 /** Asks the quorate-api of every node about the targets, for {@code quorate alerts}. */
 public final class AlertQuery {
@@ -43,7 +42,7 @@ public final class AlertQuery {
     private final AlertClient client;
     private final AlertPeers peers;
 
-    private AlertQuery(ManagedHost host, AlertSettings settings, JsonNode members) throws IOException {
+    private AlertQuery(ManagedHost host, AlertSettings settings, Members members) throws IOException {
         this.host = host;
         this.settings = settings;
         this.client = new AlertClient(settings);
@@ -53,10 +52,10 @@ public final class AlertQuery {
     /** Returns nothing if there is no target. Like the service, it uses the local copy if /etc/pve is unusable. */
     public static Optional<AlertQuery> open(ManagedHost host, OperatorConsole console) throws IOException {
         Path file = AlertSettings.SHARED;
-        JsonNode members = MissingNode.getInstance();
+        Members members = Members.NONE;
         byte[] content;
         try {
-            members = ApiJson.parse(readFromMount(EtcPve.ROOT.resolve(".members")));
+            members = Members.parseOrNone(SurrogateEscape.decode(readFromMount(EtcPve.MEMBERS)));
             content = readFromMount(file);
         } catch (IOException e) {
             console.warn("quorate: /etc/pve is not mounted or does not answer; using this node's copy of the targets");

@@ -1,7 +1,5 @@
 package org.quorate.agent.alerts.linux;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -10,6 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.agent.http.Exchange;
 import org.quorate.diagnosis.transport.ClusterFactsCollector;
+import org.quorate.ha.store.Members;
 import org.quorate.host.ServiceProblem;
 import org.quorate.host.ServiceProblemFile;
 import org.quorate.management.OperationException;
@@ -39,7 +38,7 @@ public final class AlertService {
     private final ClusterFactsCollector cluster;
     private final OperatorConsole log;
     private volatile @Nullable AlertLoop loop;
-    private volatile JsonNode members = MissingNode.getInstance();
+    private volatile Members members = Members.NONE;
     private volatile String settingsProblem = "";
     private Optional<AlertSettings> settings = Optional.empty();
 

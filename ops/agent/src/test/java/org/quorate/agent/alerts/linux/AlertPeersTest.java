@@ -3,16 +3,15 @@ package org.quorate.agent.alerts.linux;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.quorate.management.peer.ApiJson;
+import org.quorate.ha.store.Members;
 
 class AlertPeersTest {
-    private static final JsonNode MEMBERS = ApiJson.parse("""
+    private static final Members MEMBERS = Members.parseOrNone("""
             {"cluster": {"name": "lab"}, "nodelist": {"n2": {"ip": "198.51.100.2"}}}
-            """.getBytes(UTF_8));
+            """);
 
     @Test
     void nodesAreListedWithoutTheirDomain() {

@@ -11,11 +11,12 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.ha.HaException;
+import org.quorate.ha.store.PveMount;
 
-class MountedFileSystemTest {
+class LinuxMountPointTest {
     @Test
     void anEmptyMountPointIsNeitherReadNorWritten(@TempDir Path mount) {
-        MountedFileSystem files = new MountedFileSystem(mount);
+        PveMount files = new PveMount(new LinuxMountPoint(mount));
         List<ThrowingCallable> calls = List.of(
                 () -> files.read("a"),
                 () -> files.modificationTime("a"),
@@ -26,15 +27,15 @@ class MountedFileSystemTest {
         calls.forEach(call -> assertThatExceptionOfType(HaException.class)
                 .isThrownBy(call)
                 .withMessageEndingWith("/a' - the cluster file system is not mounted"));
-        assertThat(files.isQuorate()).isFalse();
+        assertThat(new LinuxMountPoint(mount).isQuorate()).isFalse();
         assertThat(mount).isEmptyDirectory();
     }
 
     @Test
     void filesAndLocksWork(@TempDir Path mount) throws IOException {
         Files.createSymbolicLink(mount.resolve("local"), Path.of("nodes/a"));
-        MountedFileSystem files = new MountedFileSystem(mount);
-        assertThat(files.isQuorate()).isTrue();
+        PveMount files = new PveMount(new LinuxMountPoint(mount));
+        assertThat(new LinuxMountPoint(mount).isQuorate()).isTrue();
         assertThat(files.read("ha/a")).isEmpty();
         assertThat(files.modificationTime("ha")).isEmpty();
 
