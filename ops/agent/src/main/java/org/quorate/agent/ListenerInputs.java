@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.quorate.ha.store.Members;
 import org.quorate.host.ApiSettings;
 import org.quorate.host.ChangeDetector;
 import org.quorate.host.HostName;
 import org.quorate.host.StandardPaths;
+import org.quorate.management.host.EtcPve;
 import org.quorate.management.keys.ClusterCertificates;
 
 /** Watches everything on this machine that {@link HttpsListeners#update} depends on. Only one thread may use it. */
@@ -48,7 +48,7 @@ final class ListenerInputs {
         this.locate = locate;
         this.timeout = timeout;
         hostNameFile = locate.apply(HostName.FILE);
-        membersFile = locate.apply(StandardPaths.ETC_PVE.resolve(Members.FILE));
+        membersFile = locate.apply(EtcPve.MEMBERS);
         machine = watch(
                 ApiSettings.FILE,
                 ApiSettings.PVEPROXY_DEFAULTS,

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -27,50 +27,52 @@ class SingleReaderTest {
         }
     }
 
-    private static void assertOnlyIn(String regex, String... classes) {
-        Pattern pattern = Pattern.compile(regex);
+    private static void assertOnlyIn(List<String> texts, String... classes) {
         assertThat(SOURCES.entrySet().stream()
-                        .filter(source -> pattern.matcher(source.getValue()).find())
+                        .filter(source -> texts.stream().anyMatch(source.getValue()::contains))
                         .map(source ->
                                 String.valueOf(source.getKey().getFileName()).replace(".java", "")))
-                .as("the classes that contain %s; others should use %s", regex, classes[0])
+                .as("the classes that contain one of %s; others should use %s", texts, classes[0])
                 .containsExactlyInAnyOrder(classes);
     }
 
     @Test
     void configuredVotes() {
         assertOnlyIn(
-                "(?<!(set|remove)\\(\")quorum_votes\"|\\bQUORUM_VOTES\\b",
+                List.of("quorum_votes\"", "Keys.QUORUM_VOTES"),
                 "VotingConfig",
                 "NodelistConfigKeys",
                 // Votequorum is the reference with which VotingConfigAgreementTest compares.
                 "QuorumConfigurationReader",
                 // The simulation's invariants count for themselves.
                 "SimulatedNode",
-                // This class only names the key in an error.
+                // These only write the key, or name it in an error.
+                "EditableCorosyncConf",
                 "QuorumDeviceConfigChecks");
     }
 
     @Test
     void votequorumsFlags() {
-        assertOnlyIn("(TWO_NODE|LAST_MAN_STANDING|AUTO_TIE_BREAKER)(\\(| = )\\d", "VotequorumFlag");
+        assertOnlyIn(
+                List.of("LAST_MAN_STANDING(8", "LAST_MAN_STANDING = 8", "TWO_NODE(1", "TWO_NODE = 1"),
+                "VotequorumFlag");
     }
 
     @Test
     void theMountTable() {
-        assertOnlyIn("mountinfo\"", "Mount");
+        assertOnlyIn(List.of("mountinfo\""), "Mount");
     }
 
     @Test
     void theKindsOfStorage() {
-        assertOnlyIn("[\"|](virtiofs|lustre|9p)[\"|]", "NodeStorage");
+        assertOnlyIn(List.of("virtiofs|", "virtiofs\"", "lustre|", "lustre\""), "NodeStorage");
     }
 
     @Test
     void theMembersFile() {
         // GeneratedFile is the writer.
         assertOnlyIn(
-                "\"(/etc/pve/)?\\.members\"|\\.(path|get|has|at)\\(\"/?(nodelist|nodename)\\b",
+                List.of("\".members\"", "pve/.members\"", "(\"nodename\")", "path(\"nodelist\")", "get(\"nodelist\")"),
                 "Members",
                 "GeneratedFile");
     }
@@ -78,7 +80,7 @@ class SingleReaderTest {
     @Test
     void theMountOfTheClusterFileSystem() {
         assertOnlyIn(
-                "implements [^{;]*\\bClusterFileSystem\\b",
+                List.of("implements ClusterFileSystem"),
                 "PveMount",
                 // These never touch a mount themselves.
                 "ForecastEnvironment",

@@ -103,7 +103,8 @@ final class QuorumDeviceConfigChecks {
      * port.
      */
     private String port(ConfigKey key) {
-        return values.text(key).replaceFirst("^\\+?0*", "");
+        String text = values.text(key);
+        return key.accepts(text) ? Integer.toString(Integer.parseInt(text)) : text;
     }
 
     private void checkModel() {

@@ -34,6 +34,12 @@ class VoteRuleTest {
     }
 
     @Test
+    void hugeVotesDoNotOverflow() {
+        assertThat(new WriteQuorumRule(2, Map.of(1, Integer.MAX_VALUE, 2, 1)).holdsWith(members(1, 2)))
+                .isTrue();
+    }
+
+    @Test
     void votesCount() {
         WriteQuorumRule rule =
                 VoteInfoConverter.rule(info(VoteInfo.Flag.QUORATE, VoteInfo.Flag.WAIT_FOR_ALL), CLUSTER, true);

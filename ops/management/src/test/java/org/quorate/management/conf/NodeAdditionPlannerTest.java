@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -73,6 +74,11 @@ class NodeAdditionPlannerTest {
         assertThatThrownBy(() -> conf(FILE.replace("nodeid: 3", "nodeid: c")))
                 .isInstanceOf(OperationException.class)
                 .hasMessageContaining("is not a number");
+        for (String votes : List.of("-1", "2147483648")) {
+            assertThatThrownBy(() -> conf("nodelist {\nnode {\nquorum_votes: " + votes + "\n}\n}\n"))
+                    .isInstanceOf(OperationException.class)
+                    .hasMessageContaining(votes);
+        }
         assertThat(NodeAdditionPlanner.warnings(conf(FILE), _ -> Optional.empty()))
                 .hasSize(2)
                 .last()

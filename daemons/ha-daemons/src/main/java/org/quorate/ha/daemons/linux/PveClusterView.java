@@ -64,9 +64,8 @@ public final class PveClusterView implements ClusterView {
     public void refresh() {
         SortedMap<String, Boolean> nodes = readMembers().presence();
         SortedMap<String, String> homes = new TreeMap<>();
-        for (Map.Entry<String, JsonNode> guest : JsonDocuments.object(".vmlist", generated(".vmlist"))
-                .path("ids")
-                .properties()) {
+        JsonNode guests = JsonDocuments.object(".vmlist", generated(".vmlist")).path("ids");
+        for (Map.Entry<String, JsonNode> guest : guests.properties()) {
             String type = guest.getValue().path("type").asText().equals("qemu") ? "vm:" : "ct:";
             homes.put(type + guest.getKey(), guest.getValue().path("node").asText());
         }
