@@ -147,14 +147,17 @@ class OldCpuTest extends InteropTest {
         machine.output("printf '#!/bin/sh\\nexit 101\\n' >/usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d");
         MachinePool.install(machine);
         // On a busy machine, an emulated JVM needs longer to start than systemd allows by default.
-        machine.output("mkdir -p /run/systemd/system/quorate-api.service.d && cd $_"
+        machine.output("mkdir -p /run/systemd/system/service.d && cd $_"
                 + " && printf '[Service]\\nTimeoutStartSec=600\\n' >emulated.conf && systemctl daemon-reload");
         machine.output("mkdir -m 1777 /dev/shm/jvms && mv %1$s %1$s.real && install /media/java %1$s".formatted(JAVA));
     }
 
     private void runServices(BootedMachine machine, BootedMachine peer) {
-        machine.output("systemd-run -u qnetd -p Type=notify -p RuntimeDirectory=corosync-qnetd corosync-qnetd -f -s off"
-                + " && systemctl start pve-cluster corosync corosync-qdevice corosync-notifyd quorate-api");
+        machine.output("systemd-run -u qnetd -p Type=notify -p RuntimeDirectory=corosync-qnetd corosync-qnetd -f -s off");
+        // Together, the emulated starts can exceed the time limit of one command.
+        for (String unit : List.of("pve-cluster", "corosync", "corosync-qdevice", "corosync-notifyd", "quorate-api")) {
+            machine.output("systemctl start " + unit);
+        }
         programsRun.addAll(List.of("corosync-qnetd", "pmxcfs", "corosync", "corosync-qdevice", "corosync-notifyd"));
         peer.await("corosync-quorumtool -s | grep -q '^Nodes: *2$'");
         machine.await("echo emulated >/etc/pve/word");
@@ -187,6 +190,8 @@ class OldCpuTest extends InteropTest {
         programsRun.add("convert-negative-rules");
         machine.output("/usr/lib/quorate/bin/dlm-obstacle");
         programsRun.add("dlm-obstacle");
+        machine.output("/usr/lib/quorate/bin/hold-corosync configure");
+        programsRun.add("hold-corosync");
         TOOLS.entrySet().parallelStream().forEach(tool -> run(machine, tool.getKey(), tool.getValue()));
     }
 
