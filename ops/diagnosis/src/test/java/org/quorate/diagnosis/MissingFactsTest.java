@@ -65,12 +65,15 @@ class MissingFactsTest {
     @Test
     @Tag("soak")
     void eachLossAndManyCombinations() {
-        Recordings.ALL.forEach((name, cluster) -> examine(
-                name,
-                cluster,
-                Stream.concat(
-                        TimedOutProbes.ALL.stream().flatMap(probe -> onAnyNodes(cluster, probe)),
-                        combinations(name, cluster).limit(40))));
+        // The parts of the soak's shard divide the recordings among them.
+        List<Map.Entry<String, ClusterFacts>> recordings = List.copyOf(Recordings.ALL.entrySet());
+        int parts = Integer.getInteger("quorate.parts", 1);
+        for (int index = Integer.getInteger("quorate.part", 1) - 1; index < recordings.size(); index += parts) {
+            String name = recordings.get(index).getKey();
+            ClusterFacts cluster = recordings.get(index).getValue();
+            examine(name, cluster, TimedOutProbes.ALL.stream().flatMap(probe -> onAnyNodes(cluster, probe)));
+            examine(name, cluster, combinations(name, cluster).limit(40));
+        }
         assertNoViolations();
     }
 

@@ -39,7 +39,7 @@ class SmallPacketsTest extends InteropTest {
                 }
             }
         }
-        return all.stream();
+        return ShardPart.of(all.stream());
     }
 
     @ParameterizedTest
