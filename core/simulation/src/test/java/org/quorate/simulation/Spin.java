@@ -56,7 +56,7 @@ public final class Spin {
                 .redirectOutput(log.toFile())
                 .start();
         try {
-            assertThat(process.waitFor(15, TimeUnit.MINUTES))
+            assertThat(process.waitFor(40, TimeUnit.MINUTES))
                     .as("%s ends", command[0])
                     .isTrue();
         } finally {

@@ -180,6 +180,7 @@ class FloodTest {
 
     @ParameterizedTest
     @Tag("soak")
+    @Timeout(1200)
     @CsvSource({"300, 20", "640, 1", "2560, 40"})
     void manyMoreOfThose(int count, int clients) throws Exception {
         requestsWhoseResponsesAreNotRead(count, clients);

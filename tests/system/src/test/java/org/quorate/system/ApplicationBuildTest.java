@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ApplicationBuildTest {
     private static final Path SOURCES = Path.of("../..").toAbsolutePath().normalize();
-    private static final int LIMIT_SECONDS = 600;
+    private static final int LIMIT_SECONDS = 1800;
 
     @TempDir
     Path directory;

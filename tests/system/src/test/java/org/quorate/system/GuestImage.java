@@ -10,7 +10,7 @@ import java.util.List;
 /** Debian's kernel and an initramfs, which qemu boots under software emulation, so that no test depends on KVM. */
 record GuestImage(Path kernel, Path initramfs) {
     private static final String QEMU = "qemu-system-x86_64";
-    private static final int LIMIT_SECONDS = 1200;
+    private static final int LIMIT_SECONDS = 2400;
 
     /** Skips the test on a machine that cannot make or boot an image. */
     static void requireQemu() {

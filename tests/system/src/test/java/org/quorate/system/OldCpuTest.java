@@ -153,7 +153,8 @@ class OldCpuTest extends InteropTest {
     }
 
     private void runServices(BootedMachine machine, BootedMachine peer) {
-        machine.output("systemd-run -u qnetd -p Type=notify -p RuntimeDirectory=corosync-qnetd corosync-qnetd -f -s off");
+        machine.output(
+                "systemd-run -u qnetd -p Type=notify -p RuntimeDirectory=corosync-qnetd corosync-qnetd -f -s off");
         // Together, the emulated starts can exceed the time limit of one command.
         for (String unit : List.of("pve-cluster", "corosync", "corosync-qdevice", "corosync-notifyd", "quorate-api")) {
             machine.output("systemctl start " + unit);
