@@ -24,7 +24,7 @@ final class ConfigurationApplier {
     private final ConfiguredAddresses addresses;
     private final NodeOutputs outputs;
     private final Log log;
-    private final ReplayCompatibility replayCompatibility;
+    private final NodePolicy policy;
     private ClusterConfiguration current;
     private boolean linksConfigured;
     private boolean reloading;
@@ -37,7 +37,7 @@ final class ConfigurationApplier {
             ConfiguredAddresses addresses,
             NodeOutputs outputs,
             Log log,
-            ReplayCompatibility compatibility) {
+            NodePolicy policy) {
         this.current = initial;
         this.cmap = cmap;
         this.network = network;
@@ -45,7 +45,7 @@ final class ConfigurationApplier {
         this.addresses = addresses;
         this.outputs = outputs;
         this.log = log;
-        this.replayCompatibility = compatibility;
+        this.policy = policy;
     }
 
     ClusterConfiguration current() {
@@ -106,7 +106,7 @@ final class ConfigurationApplier {
         if (linksConfigured && ofNetwork) {
             network.configure(current);
         }
-        totem.reconfigure(replayCompatibility.totem(current.totem(), cmap));
+        totem.reconfigure(policy.totem(current.totem(), cmap));
     }
 
     /** Reads the file again and applies either all of it or none of it (spec 30 §6.2). */
@@ -155,12 +155,11 @@ final class ConfigurationApplier {
         }
         if (cryptoChanged && promotesSecondaryKey) {
             // The other nodes accept this key already. The coordinated steps would also never end on a node that
-            // reloads later than
-            // the others, and it would keep accepting the old key.
+            // reloads later than the others, and it would keep accepting the old key.
             network.activateCrypto();
             network.cleanUpCrypto();
         }
-        totem.reconfigure(replayCompatibility.totem(next.totem(), cmap));
+        totem.reconfigure(policy.totem(next.totem(), cmap));
         return cryptoChanged && !promotesSecondaryKey;
     }
 }

@@ -22,16 +22,13 @@ final class KnetNetwork implements RingNetwork, TotemTransport, FastLossRecovery
     private final Knet knet;
     private final SendFailureReporter failures;
 
-    private final ReplayCompatibility replayCompatibility;
+    private final NodePolicy policy;
     private boolean repairs;
     private boolean announcesExit;
     private int changes;
 
-    KnetNetwork(Knet knet, SendFailureReporter failures, ReplayCompatibility compatibility) {
-        this.replayCompatibility = compatibility;
-        if (!compatibility.reassemblesLateMessages()) {
-            knet.expireFragmentsAsInLayout9();
-        }
+    KnetNetwork(Knet knet, SendFailureReporter failures, NodePolicy policy) {
+        this.policy = policy;
         this.knet = knet;
         this.failures = failures;
     }
@@ -84,7 +81,7 @@ final class KnetNetwork implements RingNetwork, TotemTransport, FastLossRecovery
 
     @Override
     public boolean detectsDeafness() {
-        return repairs && replayCompatibility.tellsDeafness();
+        return repairs && policy.actsOnOneWayFaults();
     }
 
     @Override
@@ -99,7 +96,7 @@ final class KnetNetwork implements RingNetwork, TotemTransport, FastLossRecovery
      */
     @Override
     public void onCommitTokenLost() {
-        if (!repairs && replayCompatibility.expiresYoungLinks()) {
+        if (!repairs && policy.actsOnOneWayFaults()) {
             knet.expireYoungLinks();
         }
     }
@@ -122,9 +119,7 @@ final class KnetNetwork implements RingNetwork, TotemTransport, FastLossRecovery
     // ---- Delegation to knet
 
     private KnetParameters parameters(ClusterConfiguration configuration) {
-        return configuration
-                .knet()
-                .with(replayCompatibility.detection(configuration.knet().detection()));
+        return configuration.knet().with(policy.detection(configuration.knet().detection()));
     }
 
     @Override

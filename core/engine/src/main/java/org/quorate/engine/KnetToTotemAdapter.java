@@ -30,13 +30,6 @@ final class KnetToTotemAdapter implements KnetListener {
     }
 
     @Override
-    public void onDroppedJoin(int fromHost) {
-        if (totem != null) {
-            totem.onDroppedJoin(fromHost);
-        }
-    }
-
-    @Override
     public void onReachabilityChanged(int hostId, boolean reachable) {
         outputs.event(new NodeEvent.ReachabilityChanged(hostId, reachable));
     }

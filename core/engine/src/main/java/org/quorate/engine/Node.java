@@ -106,6 +106,7 @@ public final class Node {
             throw new IllegalArgumentException(unsupported.text());
         }
         RandomSource random = surroundings.random();
+        NodePolicy policy = surroundings.policy();
         outputs = surroundings.outputs();
         recorder = surroundings.recorder();
         this.cmap = cmap;
@@ -129,36 +130,31 @@ public final class Node {
                                 random,
                                 surroundings.protection(),
                                 surroundings.codecs(),
+                                policy,
                                 outputs,
                                 links),
                         failures,
-                        surroundings.behavior());
+                        policy);
         totem = new Totem(
                 nodeId,
-                surroundings.behavior().totem(configuration.totem(), cmap),
+                policy.totem(configuration.totem(), cmap),
                 stored.ringSequence(),
                 timers,
                 log,
                 random,
                 network.transport(),
                 outputs::storeRingSequence,
-                delivery);
-        if (surroundings.behavior() == ReplayCompatibility.LAYOUT_3) {
-            totem.deliverAheadAsInLayout3();
-        }
-        if (!surroundings.behavior().avoidsVainWaits()) {
-            totem.waitAsInLayout8();
-        }
+                delivery,
+                policy);
         links.connect(totem);
-        exitNotice =
-                network instanceof KnetNetwork knet && surroundings.behavior().hasExitNotices()
-                        ? new ExitNoticeRefresher(knet, totem, random, outputs)
-                        : null;
+        exitNotice = network instanceof KnetNetwork knet && policy.hasExitNotices()
+                ? new ExitNoticeRefresher(knet, totem, random, outputs)
+                : null;
         if (udp != null) {
             udp.connect(totem);
         }
-        configurationApplier = new ConfigurationApplier(
-                configuration, cmap, network, totem, addresses, outputs, log, surroundings.behavior());
+        configurationApplier =
+                new ConfigurationApplier(configuration, cmap, network, totem, addresses, outputs, log, policy);
         gracefulShutdown = new GracefulShutdown(timers, totem, this::leave);
         KnetLeases leases = network instanceof KnetNetwork knet ? new KnetLeases(knet.leases(), totem) : null;
         NodeServiceHost host = new NodeServiceHost(
@@ -171,10 +167,10 @@ public final class Node {
                 gracefulShutdown,
                 this::exit);
         services = new ServiceEngines(nodeId, cmap, addresses, timers, log, totem, host, allowsUnsafeQuorum(cmap));
-        if (!surroundings.behavior().evictsPmxcfs()) {
-            services.cpg().neverEvictAsInLayout9();
+        if (policy.evictsPmxcfs()) {
+            services.cpg().evictUnresponsivePmxcfs();
         }
-        if (surroundings.behavior().carriesAcks()) {
+        if (policy.carriesAcks()) {
             services.cpg().carryAcksOnToken();
         }
         if (leases != null) {

@@ -12,7 +12,7 @@ import org.quorate.knet.crypto.PacketProtection;
  * @param protection encrypts and decrypts packets
  * @param codecs compress and decompress messages
  * @param recorder is notified of all inputs
- * @param behavior {@link ReplayCompatibility#CURRENT} unless an older recording is being replayed
+ * @param policy {@link NodePolicy#LIVE} unless an older recording is being replayed
  */
 public record NodeDependencies(
         RandomSource random,
@@ -20,7 +20,7 @@ public record NodeDependencies(
         PacketProtection.Factory protection,
         CompressionCodec.Factory codecs,
         InputRecorder recorder,
-        ReplayCompatibility behavior) {
+        NodePolicy policy) {
     /** Creates the dependencies of a node that has the behavior of the current release. */
     public NodeDependencies(
             RandomSource random,
@@ -28,7 +28,7 @@ public record NodeDependencies(
             PacketProtection.Factory protection,
             CompressionCodec.Factory codecs,
             InputRecorder recorder) {
-        this(random, outputs, protection, codecs, recorder, ReplayCompatibility.CURRENT);
+        this(random, outputs, protection, codecs, recorder, NodePolicy.LIVE);
     }
 
     /** Returns the dependencies of a node whose inputs are not recorded. */

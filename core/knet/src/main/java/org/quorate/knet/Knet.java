@@ -41,8 +41,8 @@ public final class Knet {
     private final PathMtuDiscovery mtuDiscovery;
     private final LinkHeartbeat heartbeat;
     private final LinkProber linkProber;
-    private final LegacySilenceEviction replayedSilence;
-    private final LegacyIcmpEviction legacyIcmpEviction;
+    private final FailureDetector detector;
+    private final KnetPolicy policy;
     private final MembershipLeases leases;
     private final DroppedPacketReporter faults;
     private final LinkConfigurator linkConfigurator;
@@ -74,7 +74,16 @@ public final class Knet {
      */
     public Knet(
             int localNodeId, Timers timers, Log log, RandomSource random, DatagramSender below, KnetListener above) {
-        this(localNodeId, timers, log, random, PacketProtection.ENCRYPTING, CompressionCodec.COMPRESSING, below, above);
+        this(
+                localNodeId,
+                timers,
+                log,
+                random,
+                PacketProtection.ENCRYPTING,
+                CompressionCodec.COMPRESSING,
+                KnetPolicy.DEFAULT,
+                below,
+                above);
     }
 
     /**
@@ -89,12 +98,14 @@ public final class Knet {
             RandomSource random,
             PacketProtection.Factory protection,
             CompressionCodec.Factory codecs,
+            KnetPolicy policy,
             DatagramSender below,
             KnetListener above) {
         if (localNodeId < 1 || localNodeId > KnetConstants.MAX_NODE_ID) {
             throw new IllegalArgumentException("Knet requires nodeid to be 1..65535, not " + localNodeId);
         }
         this.log = log;
+        this.policy = policy;
         this.timers = timers;
         this.tick = timers.create("knet tick", this::onTick);
         crypto = new CryptoSlots(protection, random, log);
@@ -103,9 +114,8 @@ public final class Knet {
         ControlPacketSender control = new ControlPacketSender(localNodeId, crypto, below, statistics);
         mtuDiscovery = new PathMtuDiscovery(timers, log, hosts, crypto, control, selection, this::notifyListener);
         linkConfigurator = new LinkConfigurator(localNodeId, log, hosts, crypto, selection, mtuDiscovery, above);
-        linkProber = new LinkProber(timers, log, hosts, control, selection, above);
-        replayedSilence = new LegacySilenceEviction(timers, hosts, linkProber, above);
-        legacyIcmpEviction = new LegacyIcmpEviction(timers, hosts, linkProber, replayedSilence);
+        linkProber = new LinkProber(timers, log, hosts, control, selection, above, policy);
+        detector = linkProber.detector();
         leases = new MembershipLeases(timers, hosts, control, linkProber);
         heartbeat = new LinkHeartbeat(timers, log, hosts, control, selection, mtuDiscovery, linkProber);
         faults = new DroppedPacketReporter(timers, log, hosts);
@@ -136,7 +146,8 @@ public final class Knet {
                 leases,
                 faults,
                 above,
-                statistics);
+                statistics,
+                policy);
     }
 
     /**
@@ -181,10 +192,9 @@ public final class Knet {
         selection.setMode(next.linkMode());
         mtuDiscovery.setRepeating(next.detection().fastRecovery());
         linkProber.configure(next.detection());
-        replayedSilence.configure(next.detection());
+        detector.configure(next.detection());
         leases.configure(next.detection().leaseMs());
-        legacyIcmpEviction.setOn(next.detection().evictsOnIcmp());
-        firewallLimitsMtu = !next.detection().fastRecovery() || next.detection().isOfLayout3();
+        firewallLimitsMtu = !next.detection().fastRecovery() || !policy.treatsFirewallErrorAsLoss();
     }
 
     /** Enables sending and receiving of data and begins to ping. */
@@ -272,7 +282,7 @@ public final class Knet {
                 heartbeat.onPeerError(failed, errnoText);
                 faults.countRefusal(failed);
                 if (errnoText.equals(LinkHeartbeat.REFUSED) && offender.isSameAddress(destination)) {
-                    legacyIcmpEviction.onRefused(failed);
+                    detector.onRefused(failed);
                 }
             }
         }
@@ -328,7 +338,7 @@ public final class Knet {
         }
         nextProbeNanos = timers.nowNanos() + PROBE_INTERVAL_NANOS;
         for (KnetHost host : hosts.all()) {
-            if (Integer.bitCount(host.linksUp()) > 1 || replayedSilence.countsSilence()) {
+            if (detector.isWorthProbing(host)) {
                 linkProber.probe(host);
             }
         }
@@ -337,11 +347,6 @@ public final class Knet {
     /** Takes down the links that have had no pong for their normal timeout, and are up only because they are young. */
     public void expireYoungLinks() {
         heartbeat.expireYoungLinks();
-    }
-
-    /** Drops the fragmented messages of a host whose restart went unnoticed, to replay a recording up to layout 9. */
-    public void expireFragmentsAsInLayout9() {
-        receiver.expireFragmentsAsInLayout9();
     }
 
     /** Returns the leases that implement {@code totem.silence_timeout}. */
@@ -357,11 +362,11 @@ public final class Knet {
 
     /**
      * Returns whether the node has answered at most one ping in six, on each link, since the given time on the node's
-     * clock. Returns false without {@code fast_recovery}, and for a node that is not configured.
+     * clock. Only meaningful with {@code fast_recovery}. Returns false for a node that is not configured.
      */
     public boolean isDeafSince(int nodeId, long sinceNanos) {
         KnetHost host = hosts.find(nodeId);
-        return host != null && linkProber.isOn() && OneWayFailureDetector.isLasting(host, sinceNanos);
+        return host != null && detector.isDeafSince(host, sinceNanos);
     }
 
     /** Returns the number of payload bytes that fit into one datagram on every connected link. */
@@ -457,7 +462,7 @@ public final class Knet {
         tick.start(KnetConstants.TICK_NANOS);
         heartbeat.onTick();
         mtuDiscovery.onTick();
-        replayedSilence.onTick();
+        detector.onTick();
         leases.onTick();
         linkConfigurator.notifyListener();
     }

@@ -8,12 +8,11 @@ import org.quorate.config.LinkParameters;
 import org.quorate.knet.receive.PeerReceiveState;
 
 /** A configured node, which may be the local one, with its links and its receive state. */
-final class KnetHost {
+public final class KnetHost {
     final int id;
     final boolean self;
     final @Nullable Link[] links = new @Nullable Link[LinkParameters.MAX_LINKS];
     final PeerReceiveState sender = new PeerReceiveState();
-    final LegacyHostSuspicion hostSuspicion = new LegacyHostSuspicion();
     final MembershipLease lease;
 
     /** The links on which data is currently sent, as chosen by {@link LinkSelector}. */
@@ -43,6 +42,34 @@ final class KnetHost {
         this.reportedReachable = self;
     }
 
+    public int id() {
+        return id;
+    }
+
+    public boolean isSelf() {
+        return self;
+    }
+
+    public boolean isReachable() {
+        return reachable;
+    }
+
+    /** Returns the configured links in ascending order. */
+    public List<Link> configuredLinks() {
+        List<Link> configured = new ArrayList<>();
+        for (Link link : links) {
+            if (link != null) {
+                configured.add(link);
+            }
+        }
+        return configured;
+    }
+
+    /** Returns the first link on which data is sent. The host must be another node, and reachable. */
+    public Link firstActiveLink() {
+        return active[0];
+    }
+
     @Nullable
     Link link(int number) {
         return number < LinkParameters.MAX_LINKS ? links[number] : null;
@@ -60,7 +87,7 @@ final class KnetHost {
     }
 
     /** Returns a bit mask of the links that are up, indexed by link number. */
-    int linksUp() {
+    public int linksUp() {
         int up = 0;
         for (Link link : links) {
             up |= link != null && link.isUp() ? 1 << link.id : 0;
@@ -79,10 +106,8 @@ final class KnetHost {
 
     HostStatus status() {
         List<LinkStatus> statuses = new ArrayList<>();
-        for (Link link : links) {
-            if (link != null) {
-                statuses.add(link.status());
-            }
+        for (Link link : configuredLinks()) {
+            statuses.add(link.status());
         }
         return new HostStatus(id, reachable, statuses);
     }

@@ -31,23 +31,6 @@ final class KnetHostTable {
         return null;
     }
 
-    /** Returns the first reachable host after this node, wrapping around at the end of the table. */
-    @Nullable
-    KnetHost nextReachable() {
-        KnetHost first = null;
-        boolean isBehind = false;
-        for (KnetHost host : hosts) {
-            if (host.self) {
-                isBehind = true;
-            } else if (host.reachable && isBehind) {
-                return host;
-            } else if (host.reachable && first == null) {
-                first = host;
-            }
-        }
-        return first;
-    }
-
     void add(KnetHost host) {
         KnetHost[] grown = Arrays.copyOf(hosts, hosts.length + 1);
         grown[hosts.length] = host;

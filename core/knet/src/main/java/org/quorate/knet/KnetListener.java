@@ -10,15 +10,11 @@ public interface KnetListener {
      */
     void onMessage(int fromHost, int channel, byte[] buffer, int offset, int length);
 
-    /** Reports that a totem join message was dropped. Only the replay of a recording of layout 5 calls this. */
-    default void onDroppedJoin(int fromHost) {}
-
     /** Reports that a host has gained its first usable link or lost its last. */
     void onReachabilityChanged(int hostId, boolean reachable);
 
     /**
-     * Reports that a host should be evicted. Only the replay of a recording of layout 3 calls this, and only once until
-     * a packet from the host arrives again.
+     * Reports that the {@link FailureDetector} wants a host evicted. The default detector never does.
      *
      * @param reason the text that follows, for example, "node 3" in the log
      */

@@ -31,8 +31,6 @@ final class KnetReceiver {
     /** The offset of the sender's node id in a totem message. The id is 0 in a leave message (spec 20 §2.6). */
     private static final int SENDER_NODE_OFFSET = 5;
 
-    private static final int TYPE_OFFSET = 3;
-    private static final int JOIN_TYPE = 3;
     private static final int TOTEM_HEADER_BYTES = 13;
     private static final int TOTEM_CHANNEL = 0;
 
@@ -50,6 +48,8 @@ final class KnetReceiver {
     private final PathMtuDiscovery mtuDiscovery;
     private final LinkHeartbeat heartbeat;
     private final LinkProber linkProber;
+    private final FailureDetector detector;
+    private final boolean reassemblesLateMessages;
     private final LinkSelector selection;
     private final ControlPacketSender control;
     private final MembershipLeases leases;
@@ -61,7 +61,6 @@ final class KnetReceiver {
     private final PingPacket ping = new PingPacket();
     private final PmtudPacket pmtud = new PmtudPacket();
     private boolean accessListsEnabled = true;
-    private boolean expiresAsInLayout9;
 
     KnetReceiver(
             int localNodeId,
@@ -77,7 +76,8 @@ final class KnetReceiver {
             MembershipLeases leases,
             DroppedPacketReporter faults,
             KnetListener above,
-            KnetGlobalStatistics statistics) {
+            KnetGlobalStatistics statistics,
+            KnetPolicy policy) {
         this.localNodeId = localNodeId;
         this.log = log;
         this.hosts = hosts;
@@ -86,6 +86,8 @@ final class KnetReceiver {
         this.mtuDiscovery = mtuDiscovery;
         this.heartbeat = heartbeat;
         this.linkProber = linkProber;
+        this.detector = linkProber.detector();
+        this.reassemblesLateMessages = policy.reassemblesLateMessages();
         this.selection = selection;
         this.control = control;
         this.leases = leases;
@@ -164,7 +166,7 @@ final class KnetReceiver {
         if (link == null) {
             return;
         }
-        host.hostSuspicion.onHeard();
+        detector.onPacket(host);
         switch (type) {
             case PacketHeader.DATA -> onData(link, packet, offset, length, decrypted);
             case PacketHeader.PING -> onPing(link, packet, offset, length);
@@ -175,10 +177,6 @@ final class KnetReceiver {
                 // Packet types of other knet versions are ignored.
             }
         }
-    }
-
-    void expireFragmentsAsInLayout9() {
-        expiresAsInLayout9 = true;
     }
 
     private @Nullable Link linkOfControl(KnetHost host, IpAddress source, int port, int number) {
@@ -257,7 +255,7 @@ final class KnetReceiver {
         }
         KnetHost host = link.host;
         boolean isExitNotice = isExitNotice(packet);
-        if ((host.lease.isIgnored || linkProber.isDeaf(link)) && !isExitNotice) {
+        if ((host.lease.isIgnored || detector.isDeaf(link)) && !isExitNotice) {
             debug("rx: Source host %d answers no ping. Discarding packet.", host.id);
             return;
         }
@@ -266,7 +264,7 @@ final class KnetReceiver {
             return;
         }
         PeerReceiveState sender = host.sender;
-        if (expiresAsInLayout9) {
+        if (!reassemblesLateMessages) {
             sender.expireFragments();
         }
         if (sender.isDuplicate(data.seq())) {
@@ -328,22 +326,8 @@ final class KnetReceiver {
             debug("rx: Packet is not for us");
             return;
         }
-        if (linkProber.dropsJoinsOf(host) && isJoin(message, begin)) {
-            debug("rx: Source host %d answers too few pings. Discarding join.", host.id);
-            above.onDroppedJoin(host.id);
-            return;
-        }
         host.sender.markDelivered(data.seq());
         above.onMessage(host.id, data.channel(), message, begin, size);
-    }
-
-    /**
-     * Returns whether the message is a real join. Leave messages and exit notices have the same type, but their senders
-     * need not be able to receive.
-     */
-    private static boolean isJoin(byte[] message, int offset) {
-        return message[offset + TYPE_OFFSET] == JOIN_TYPE
-                && Endian.LITTLE.getInt(message, offset + SENDER_NODE_OFFSET) != 0;
     }
 
     private boolean isForUs(byte[] message, int offset) {

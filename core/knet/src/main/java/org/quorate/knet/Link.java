@@ -9,7 +9,7 @@ import org.quorate.knet.packet.KnetConstants;
  * Holds the state of one link to one host (spec 10 §8.1). {@link LinkHeartbeat} and {@link PathMtuDiscovery} each update
  * the fields that concern them.
  */
-final class Link {
+public final class Link {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final long NANOS_PER_MICRO = 1_000L;
 
@@ -89,7 +89,11 @@ final class Link {
         return (peer.isV6() ? KnetConstants.IPV6_OVERHEAD : KnetConstants.IPV4_OVERHEAD) + KnetConstants.UDP_OVERHEAD;
     }
 
-    boolean isUp() {
+    public KnetHost host() {
+        return host;
+    }
+
+    public boolean isUp() {
         return enabled && connected;
     }
 
@@ -110,7 +114,7 @@ final class Link {
         return pongTimeoutNanos * factor + KnetConstants.LATENCY_MULTIPLIER * latencyMicros * NANOS_PER_MICRO;
     }
 
-    LinkStatus status() {
+    public LinkStatus status() {
         return new LinkStatus(host.id, id, loopback, source, peer, port, enabled, connected, mtu);
     }
 }

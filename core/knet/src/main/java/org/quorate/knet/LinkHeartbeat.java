@@ -90,7 +90,9 @@ final class LinkHeartbeat {
         if (!link.connected) {
             watchSilence(link, now);
         }
-        if (link.pongSeen && now - link.lastPongNanos >= link.adjustedTimeoutNanos && linkProber.isSilent(link)) {
+        if (link.pongSeen
+                && now - link.lastPongNanos >= link.adjustedTimeoutNanos
+                && linkProber.hasProbedEnough(link)) {
             goDown(link);
         }
     }

@@ -3,19 +3,12 @@ package org.quorate.knet;
 /** Holds the state of {@link LinkProber} for one link: the outstanding ping, and how the link has answered so far. */
 final class LinkProbeState {
     final PingLossTracker balance = new PingLossTracker();
-    final LegacyPingLossTracker replayedBalance = new LegacyPingLossTracker();
 
     /** Whether a ping is still unanswered. */
     boolean isOpen;
 
     /** The time at which the first unanswered ping was sent. */
     long openedNanos;
-
-    /**
-     * The time of the last ping, answered or not. It starts far in the past, but at only half the range, so that
-     * differences do not overflow.
-     */
-    long askedNanos = Long.MIN_VALUE / 2;
 
     /** The time of the ping that will count as the next miss if it stays unanswered. */
     long waitingSinceNanos;
@@ -44,7 +37,10 @@ final class LinkProbeState {
      */
     long awaitedUntilNanos;
 
-    /** The time at which the peer's last ping arrived. */
+    /**
+     * The time at which the peer's last ping arrived. It starts far in the past, but at only half the range, so that
+     * differences do not overflow.
+     */
     long peerAskedNanos = Long.MIN_VALUE / 2;
 
     /** Whether data is sent on another link, if there is one. */

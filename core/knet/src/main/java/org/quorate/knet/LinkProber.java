@@ -1,5 +1,6 @@
 package org.quorate.knet;
 
+import java.util.List;
 import java.util.function.IntSupplier;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
@@ -14,13 +15,13 @@ import org.quorate.config.FailureDetectionSettings;
  * stays silent while another link to the same host answers is bypassed long before it goes down. Peers see ordinary
  * pings and answer them as usual.
  */
-final class LinkProber {
+public final class LinkProber {
     private static final long NANOS_PER_MS = 1_000_000;
 
     /**
      * The time that an answer may take on top of two round trips, because a process has to be woken up on each side.
      */
-    static final long STEP_NANOS = 25 * NANOS_PER_MS;
+    public static final long STEP_NANOS = 25 * NANOS_PER_MS;
 
     /** The number of missed pongs after which a link is pinged four times less often. */
     private static final int QUICK_MISSES = 4;
@@ -29,7 +30,7 @@ final class LinkProber {
      * The number of missed pongs before a link counts as silent. A node that was stalled has sent no pings, so it
      * blames no other node.
      */
-    static final int MISSES_OF_SILENCE = 6;
+    private static final int MISSES_OF_SILENCE = 6;
 
     /**
      * The number of missed pongs before a link is bypassed. One is not enough: a process that was stopped answers on
@@ -49,6 +50,8 @@ final class LinkProber {
     private final ControlPacketSender control;
     private final LinkSelector selection;
     private final KnetListener above;
+    private final KnetPolicy policy;
+    private final FailureDetector detector;
     private final Timer step;
     private FailureDetectionSettings detection = FailureDetectionSettings.BY_TIMEOUTS;
     private int open;
@@ -60,7 +63,8 @@ final class LinkProber {
             KnetHostTable hosts,
             ControlPacketSender control,
             LinkSelector selection,
-            KnetListener above) {
+            KnetListener above,
+            KnetPolicy policy) {
         this.timers = timers;
         this.log = log;
         this.hosts = hosts;
@@ -68,6 +72,17 @@ final class LinkProber {
         this.selection = selection;
         this.above = above;
         this.step = timers.create("unanswered pings", this::onStep);
+        this.policy = policy;
+        this.detector = policy.failureDetector(timers, this, above);
+    }
+
+    FailureDetector detector() {
+        return detector;
+    }
+
+    /** Returns all hosts, including this node, in ascending order of node id. */
+    public List<KnetHost> hosts() {
+        return List.of(hosts.all());
     }
 
     /**
@@ -100,18 +115,18 @@ final class LinkProber {
      * before that.
      */
     int announcedSeq(KnetHost host) {
-        return isOn() && !host.hasAnswered && !detection.isOfEarlierLayout() ? 0 : lastSeq.getAsInt();
+        return isOn() && !host.hasAnswered && policy.announcesStartUntilAnswered() ? 0 : lastSeq.getAsInt();
     }
 
     /** Returns how long an answer on this link may take. */
-    static long answerTimeoutNanos(Link link) {
+    public static long answerTimeoutNanos(Link link) {
         return STEP_NANOS + 2 * Math.max(0, link.linkProbeState.shortestNanos);
     }
 
     // ---- sending pings
 
     /** Pings every link of the host that is up, except those on which an answer is already outstanding. */
-    void probe(KnetHost host) {
+    public void probe(KnetHost host) {
         for (Link link : host.links) {
             if (link != null && link.isUp() && !link.loopback) {
                 probe(link);
@@ -119,7 +134,8 @@ final class LinkProber {
         }
     }
 
-    void probe(Link link) {
+    /** Pings the link, unless an answer is already outstanding. */
+    public void probe(Link link) {
         if (!link.linkProbeState.isOpen) {
             ping(link);
         }
@@ -136,18 +152,13 @@ final class LinkProber {
      */
     void onPingSent(Link link) {
         LinkProbeState linkProbeState = link.linkProbeState;
-        linkProbeState.askedNanos = timers.nowNanos();
-        linkProbeState.balance.onPing(linkProbeState.askedNanos);
-        linkProbeState.replayedBalance.onPing();
-        if (!linkProbeState.isOpen || detection.isBeforeLayout5()) {
-            linkProbeState.waitingSinceNanos = linkProbeState.askedNanos;
-        }
-        if (link.connected || !link.host.reachable) {
-            link.host.hostSuspicion.onAsked(linkProbeState.askedNanos);
+        detector.onPingSent(link);
+        if (!linkProbeState.isOpen) {
+            restartWait(link);
         }
         if (isOn() && !linkProbeState.isOpen && (link.connected || isInFastLinkUp(link))) {
             linkProbeState.isOpen = true;
-            linkProbeState.openedNanos = linkProbeState.askedNanos;
+            linkProbeState.openedNanos = timers.nowNanos();
             open++;
             if (!step.isArmed()) {
                 step.start(STEP_NANOS);
@@ -155,31 +166,29 @@ final class LinkProber {
         }
     }
 
+    /** Counts the time until the link's next missed pong from now. */
+    public void restartWait(Link link) {
+        link.linkProbeState.waitingSinceNanos = timers.nowNanos();
+    }
+
     /**
      * Puts a link into fast link-up mode, in which it comes up as quickly as it answers. This is not always done: links
      * between corosync nodes take several ping intervals, and a ring stalls from the moment its first member sees a new
      * node until the last one does.
      */
-    void startFastLinkUp(Link link) {
+    public void startFastLinkUp(Link link) {
         link.linkProbeState.hurriesUntilNanos = timers.nowNanos() + link.pongTimeoutNanos;
     }
 
-    /**
-     * Handles a link that went down. If it was the last link to a host that the ring still waits for, it is pinged
-     * rapidly, so that its recovery does not have to wait for the heartbeat.
-     */
+    /** Undoes {@link #startFastLinkUp}. */
+    public void stopFastLinkUp(Link link) {
+        link.linkProbeState.hurriesUntilNanos = 0;
+    }
+
+    /** Handles a link that went down. */
     void onLinkLost(Link link) {
-        if (isOn() && !link.host.reachable && !link.host.hostSuspicion.isTold) {
-            if (detection.isOfLayout3()) {
-                startFastLinkUp(link);
-            } else {
-                // An ICMP error takes a link down one pong timeout earlier than silence does. The pings must not stop
-                // earlier because of that, or a firewall that rejects packets would break a ring that survives one that
-                // drops them.
-                link.linkProbeState.awaitedUntilNanos =
-                        Math.max(timers.nowNanos(), link.lastPongNanos + link.pongTimeoutNanos) + link.pongTimeoutNanos;
-            }
-            probe(link);
+        if (isOn() && !link.host.reachable) {
+            detector.onLastLinkLost(link);
         }
     }
 
@@ -217,7 +226,7 @@ final class LinkProber {
                         roundTripNanos,
                         linkProbeState.shortestNanos + linkProbeState.shortestNanos / 8 + NANOS_PER_MS / 10);
         close(link);
-        boolean asksAgain = countAnswer(link);
+        boolean asksAgain = detector.onPong(link);
         if (asksAgain || (isInFastLinkUp(link) && link.receivedPongs > 0)) {
             probe(link);
         }
@@ -227,45 +236,12 @@ final class LinkProber {
      * Handles a pong that took longer than the ping timeout. It still shows that the host receives this node's packets.
      */
     void onLatePong(Link link) {
-        boolean _ = countAnswer(link);
-    }
-
-    /** Counts a pong, and returns whether to ping the link again at once in order to settle its {@link PingLossTracker}. */
-    private boolean countAnswer(Link link) {
-        if (!isOn() || detection.isBeforeLayout5()) {
-            link.linkProbeState.balance.settle();
-            link.linkProbeState.replayedBalance.settle(timers.nowNanos());
-            return false;
-        }
-        if (detection.isOfLayout5()) {
-            if (link.connected || (isInFastLinkUp(link) && above.isAwaited(link.host.id))) {
-                return !link.linkProbeState.replayedBalance.onPong(timers.nowNanos());
-            }
-            link.linkProbeState.replayedBalance.settle(timers.nowNanos());
-            return false;
-        }
-        if (link.connected || above.isAwaited(link.host.id)) {
-            return !link.linkProbeState.balance.onPong() && link.connected;
-        }
-        // A host that the ring does not wait for starts with a clean balance. More pings would put its link into fast
-        // link-up mode.
-        link.linkProbeState.balance.settle();
-        return false;
+        boolean _ = detector.onPong(link);
     }
 
     /** Returns whether a link without pongs has been pinged often enough to count as silent. */
-    boolean isSilent(Link link) {
+    boolean hasProbedEnough(Link link) {
         return !isOn() || !link.connected || link.linkProbeState.misses >= MISSES_OF_SILENCE;
-    }
-
-    /** See {@link OneWayFailureDetector#isTotal}. */
-    boolean isDeaf(Link arrival) {
-        return OneWayFailureDetector.isTotal(arrival, detection, timers.nowNanos());
-    }
-
-    /** See {@link LegacyOneWayFailureDetector#dropsJoins}. */
-    boolean dropsJoinsOf(KnetHost host) {
-        return LegacyOneWayFailureDetector.dropsJoins(host, detection, timers.nowNanos());
     }
 
     /** Returns whether extra pings are sent. Their round trips reflect stalls more than the latency of the link. */
@@ -324,8 +300,7 @@ final class LinkProber {
             return;
         }
         linkProbeState.misses++;
-        linkProbeState.replayedBalance.onMiss(OneWayFailureDetector.isTimedOut(link, timers.nowNanos()));
-        linkProbeState.waitingSinceNanos = timers.nowNanos();
+        restartWait(link);
         ping(link);
         if (!link.connected || linkProbeState.isBypassed) {
             return;

@@ -44,6 +44,7 @@ final class OrfTokenHandler {
     private final TokenLinger tokenLinger;
     private final PmxcfsTokenDelay delay;
     private final TokenAckCarrier ackCarrier;
+    private final TotemPolicy policy;
 
     /**
      * A copy of the token for use while this member lingers. Duplicates that arrive in the meantime overwrite the
@@ -65,9 +66,6 @@ final class OrfTokenHandler {
     /** Whether this visit passes the token on rather than holding it. */
     private boolean forward;
 
-    /** This is set only for the replay of an old recording. */
-    private boolean deliversAhead;
-
     OrfTokenHandler(
             RingState ring,
             RingTimers timers,
@@ -86,7 +84,9 @@ final class OrfTokenHandler {
             PeerCapabilities peerCapabilities,
             TokenAckCarrier ackCarrier,
             Timers clock,
-            RetransmitListLogger logger) {
+            RetransmitListLogger logger,
+            TotemPolicy policy) {
+        this.policy = policy;
         this.peerCapabilities = peerCapabilities;
         this.ackCarrier = ackCarrier;
         this.growth = new FlowControlWindowScaler(ring);
@@ -193,17 +193,9 @@ final class OrfTokenHandler {
     }
 
     void excludeFromLinger() {
-        if (!deliversAhead) {
+        if (policy.staysWithinOneVisit()) {
             tokenLinger.exclude();
         }
-    }
-
-    void deliverAheadAsInLayout3() {
-        deliversAhead = true;
-    }
-
-    void waitAsInLayout8() {
-        delay.waitAsInLayout8();
     }
 
     private boolean mayLinger() {
@@ -243,7 +235,7 @@ final class OrfTokenHandler {
 
     private void finish(OrfToken token) {
         sendNumbered(token, afterToken());
-        if (!numbered.isEmpty() && !deliversAhead) {
+        if (!numbered.isEmpty() && policy.staysWithinOneVisit()) {
             // If sending fails right after the token, the token still comes back. A client must not have reacted to the
             // lost packets by then, or this node would be two visits ahead of the others.
             totalOrderBuffer.withholdAfter(token.seq - numbered.size());

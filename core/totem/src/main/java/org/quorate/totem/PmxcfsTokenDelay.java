@@ -61,9 +61,6 @@ final class PmxcfsTokenDelay {
     /** The number of visits for which another node still counts as writing. */
     private int sharedVisits;
 
-    /** This is set only for the replay of an old recording. */
-    private boolean waitsInVain;
-
     /** The number of changes that this node's callers had in flight when the token arrived. */
     private int writers;
 
@@ -92,10 +89,6 @@ final class PmxcfsTokenDelay {
         return areAcksCarried ? Math.min(share, BUNDLED_LIMIT_NANOS) : LIMIT_NANOS;
     }
 
-    void waitAsInLayout8() {
-        waitsInVain = true;
-    }
-
     /** Records that a message has been queued. */
     void onMessage() {
         queuedOthers++;
@@ -115,7 +108,7 @@ final class PmxcfsTokenDelay {
                 queuedOthers--;
                 isAckDue = false;
                 isAcknowledging = true;
-                isAckQueued = !waitsInVain;
+                isAckQueued = true;
             }
             case BUNDLE_QUEUED -> queuedOthers--;
             case OWN_CHANGE_DELIVERED -> {
@@ -187,7 +180,7 @@ final class PmxcfsTokenDelay {
 
     private void resetCounts() {
         lastVisitNanos = timers.nowNanos();
-        sharedVisits = othersDelivered > 0 && !waitsInVain ? SHARED_VISITS : Math.max(0, sharedVisits - 1);
+        sharedVisits = othersDelivered > 0 ? SHARED_VISITS : Math.max(0, sharedVisits - 1);
         isAckQueued = false;
         ownDelivered = 0;
         othersDelivered = 0;

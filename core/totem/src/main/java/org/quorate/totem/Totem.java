@@ -88,7 +88,8 @@ public final class Totem implements OrderedSender {
             RandomSource random,
             TotemTransport below,
             RingSequenceStore store,
-            TotemListener above) {
+            TotemListener above,
+            TotemPolicy policy) {
         if (localNodeId == 0) {
             throw new IllegalArgumentException("0 is not a valid node id");
         }
@@ -173,7 +174,8 @@ public final class Totem implements OrderedSender {
                 peerCapabilities,
                 ackCarrier,
                 timers,
-                new RetransmitListLogger(timers, below, this.log));
+                new RetransmitListLogger(timers, below, this.log),
+                policy);
         this.log.debug("waiting_trans_ack changed to %d", 1);
         this.log.parameters(parameters, MessagePacker.effectiveMtu(parameters.get(NETMTU)), true);
     }
@@ -273,9 +275,7 @@ public final class Totem implements OrderedSender {
         if (ring.isInstalledByAll && ring.members.isSuperset(ring.proc.minus(ring.failed))) {
             log.departure(EventCode.NODE_EVICTED, nodeId, reason);
             membership.undoTentativeGather();
-            if (ring.state == TotemState.RECOVERY) {
-                recovery.breakOff();
-            }
+            breakOffRecovery();
             ring.failed.add(nodeId);
             membership.enterGather(GatherReason.MEMBER_DEPARTED);
         }
@@ -285,27 +285,12 @@ public final class Totem implements OrderedSender {
         log.warning(
                 "No ring has formed within the consensus timeout. Evicting node %s, which answered hardly any pings. Check the network for packet loss.",
                 NodeIds.join(nodeIds, " "));
-        if (ring.state == TotemState.RECOVERY) {
-            recovery.breakOff();
-        }
+        breakOffRecovery();
         for (int nodeId : nodeIds) {
             ring.failed.add(nodeId);
             mergeBackoff.onEvicted(nodeId);
         }
         membership.enterGather(GatherReason.MINORITY_TIMEOUT);
-    }
-
-    /**
-     * Handles a join that the transport has dropped; a member's join starts a gather nevertheless. This exists only for
-     * replaying recordings of layout 5.
-     */
-    public void onDroppedJoin(int nodeId) {
-        if (isRunning() && ring.state == TotemState.OPERATIONAL && ring.members.contains(nodeId)) {
-            log.warning(
-                    "Node %s is forming a new ring, but answers at most half of this node's pings. Its joins are ignored.",
-                    Integer.toUnsignedString(nodeId));
-            membership.enterGather(GatherReason.JOIN_IN_OPERATIONAL);
-        }
     }
 
     /**
@@ -316,10 +301,14 @@ public final class Totem implements OrderedSender {
         if (!isRunning()) {
             return;
         }
+        breakOffRecovery();
+        membership.isolate();
+    }
+
+    private void breakOffRecovery() {
         if (ring.state == TotemState.RECOVERY) {
             recovery.breakOff();
         }
-        membership.isolate();
     }
 
     /**
@@ -374,21 +363,6 @@ public final class Totem implements OrderedSender {
         requestToken();
         visit.onMessage();
         return true;
-    }
-
-    /**
-     * Lets any message linger, and delivers packets that follow the token at once. This exists only for replaying
-     * recordings of layout 3.
-     */
-    public void deliverAheadAsInLayout3() {
-        visit.deliverAheadAsInLayout3();
-    }
-
-    /**
-     * Lets the token wait also for messages that the file system cannot send yet. This exists only for replaying recordings up to layout 8.
-     */
-    public void waitAsInLayout8() {
-        visit.waitAsInLayout8();
     }
 
     @Override

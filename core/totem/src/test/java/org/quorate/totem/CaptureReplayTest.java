@@ -43,7 +43,8 @@ class CaptureReplayTest {
                     RandomSource.seeded(1),
                     this,
                     seq -> log.add("store " + seq),
-                    this);
+                    this,
+                    TotemPolicy.DEFAULT);
         }
 
         void at(long micros) {

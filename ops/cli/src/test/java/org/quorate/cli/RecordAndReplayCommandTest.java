@@ -347,8 +347,7 @@ final class RecordAndReplayCommandTest {
         later[18] = 'C';
         Files.write(bad, later);
         assertRefusedFile(
-                bad,
-                "this is a recording of layout C, and this program reads layouts 1 to 9, A and B: use the program that wrote it");
+                bad, "this is a recording of layout C, which this program cannot read: use the program that wrote it");
 
         Files.writeString(bad, "totem {\n  version: 2\n}\n");
         assertRefusedFile(bad, "this is not a Quorate recording");

@@ -24,28 +24,22 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
-import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.base.wire.Endian;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ControlClient;
 import org.quorate.services.report.QuorumFlag;
 import org.quorate.services.report.VoteSummary;
 
 /**
- * Tests tools and daemons of different releases against each other, using the responses and the recording of a node of
+ * Tests tools and daemons of different releases against each other, using the responses of a node of
  * commit 1f2e2ac in a ring of three.
  */
 final class ReleaseCompatibilityTest {
     private static final Path FIRST_RELEASE = Path.of("src/test/resources/org/quorate/cli/1f2e2ac");
     private static final ObjectMapper JSON = new ObjectMapper();
-
-    @RegisterExtension
-    private final CapturedConsole console = new CapturedConsole();
 
     /** Returns the recorded response for each request. */
     private static Map<JsonNode, ObjectNode> recorded() throws IOException {
@@ -124,107 +118,5 @@ final class ReleaseCompatibilityTest {
                 flags.add("to_come");
             }
         }
-    }
-
-    @Test
-    void anOldRecordingRunsAgain() {
-        assertThat(Main.execute("replay", FIRST_RELEASE.resolve("node.rec").toString()))
-                .isZero();
-        assertThat(console.out()).contains("identical outputs: all 1460 inputs");
-    }
-
-    /** Layout 3, written by commit e3458d7: the token lingered by default, also for pmxcfs, and packets followed it. */
-    @Test
-    void aRecordingOfALingeringTokenRunsAgain() {
-        Path file = FIRST_RELEASE.resolveSibling("e3458d7/lingering-token.rec");
-        assertThat(Main.execute("replay", file.toString())).isZero();
-        assertThat(console.out()).contains("identical outputs: all");
-    }
-
-    /** Layout 3, written by commit e3458d7 while another node of its ring was killed. */
-    @Test
-    void aRecordingOfAnEvictionOnIcmpErrorsRunsAgain() {
-        Path file = FIRST_RELEASE.resolveSibling("e3458d7/icmp-eviction.rec");
-        assertThat(Main.execute("replay", file.toString(), "--step")).isZero();
-        assertThat(console.out()).contains("node 3 is gone: its machine refuses packets", "identical outputs: all");
-    }
-
-    /** Layout 4, written by a simulated node of commit dea5c75d that could not send, and whose lease renewals kept its link up. */
-    @Test
-    void aRecordingOfALinkThatWentDownLateRunsAgain() {
-        Path file = FIRST_RELEASE.resolveSibling("dea5c75d/late-link-down.rec");
-        assertThat(Main.execute("replay", file.toString())).isZero();
-        assertThat(console.out()).contains("identical outputs: all");
-    }
-
-    /** Layout 5, written by a simulated node of commit 99ffead0 that lost 85 % of what it sent, and so ignored the others' joins. */
-    @Test
-    void aRecordingOfDroppedJoinsRunsAgain() {
-        Path file = FIRST_RELEASE.resolveSibling("99ffead0/dropped-joins.rec");
-        assertThat(Main.execute("replay", file.toString(), "--step")).isZero();
-        assertThat(console.out()).contains("Its joins are ignored", "identical outputs: all");
-    }
-
-    /** Layout 6, written by a simulated node of commit a8f54a5c whose pings to a dead node carried the number of its last message. */
-    @Test
-    void aRecordingOfUnansweredPingsRunsAgain() {
-        Path file = FIRST_RELEASE.resolveSibling("a8f54a5c/unanswered-pings.rec");
-        assertThat(Main.execute("replay", file.toString())).isZero();
-        assertThat(console.out()).contains("identical outputs: all");
-    }
-
-    /** Layout A, written by the daemon of commit edc0d495 below a pmxcfs that would have read bundles. */
-    @Test
-    void aRecordingOfMulticastAcknowledgementsRunsAgain() {
-        Path file = FIRST_RELEASE.resolveSibling("edc0d495/multicast-acks.rec");
-        assertThat(Main.execute("replay", file.toString())).isZero();
-        assertThat(console.out()).contains("identical outputs: all");
-    }
-
-    /** Layout 9, written by the daemon of commit 2fd675ec after a reload. */
-    @Test
-    void aRecordingOfAReloadRunsAgain() {
-        Path file = FIRST_RELEASE.resolveSibling("2fd675ec/reload.rec");
-        assertThat(Main.execute("replay", file.toString())).isZero();
-        assertThat(console.out()).contains("identical outputs: all");
-    }
-
-    /** Layout 8, written by a simulated node of commit 318791b3 while it and another node wrote to the file system. */
-    @Test
-    void aRecordingOfTwoWritersRunsAgain() {
-        Path file = FIRST_RELEASE.resolveSibling("318791b3/two-writers.rec");
-        assertThat(Main.execute("replay", file.toString())).isZero();
-        assertThat(console.out()).contains("identical outputs: all");
-    }
-
-    /** Layout 7, written by a simulated node of commit cc0ed44c that could not send, and lost two commit tokens in a row. */
-    @Test
-    void aRecordingOfASecondCommitTokenRunsAgain() {
-        Path file = FIRST_RELEASE.resolveSibling("cc0ed44c/second-commit.rec");
-        assertThat(Main.execute("replay", file.toString())).isZero();
-        assertThat(console.out()).contains("identical outputs: all");
-    }
-
-    /** Layout 1 is layout 2 without the first byte of the first block, which says whether the file has payloads. */
-    @Test
-    void theFirstLayoutIsStillRead(@TempDir Path directory) throws IOException {
-        byte[] file = Files.readAllBytes(FIRST_RELEASE.resolve("node.rec"));
-        int magic = "quorate recording 2\n".length();
-        int length = Endian.LITTLE.getInt(file, magic + 1);
-        int body = magic + 9;
-        CRC32C sum = new CRC32C();
-        sum.update(file, body + 1, length - 1);
-        Endian.LITTLE.putInt(file, magic + 1, length - 1);
-        Endian.LITTLE.putInt(file, magic + 5, (int) sum.getValue());
-        byte[] first = new byte[file.length - 1];
-        System.arraycopy(file, 0, first, 0, body);
-        System.arraycopy(file, body + 1, first, body, first.length - body);
-        first[magic - 2] = '1';
-
-        assertThat(Main.execute(
-                        "replay",
-                        Files.write(directory.resolve("first.rec"), first).toString()))
-                .isZero();
-        assertThat(console.out()).contains("identical outputs: all 1460 inputs").doesNotContain("replaced with zeros");
     }
 }

@@ -12,7 +12,6 @@ import org.quorate.engine.LocalClient;
 import org.quorate.engine.NodeDependencies;
 import org.quorate.engine.NodeInput;
 import org.quorate.engine.PersistentNodeState;
-import org.quorate.engine.ReplayCompatibility;
 import org.quorate.knet.crypto.PacketProtection;
 
 /**
@@ -64,14 +63,7 @@ public final class FlightRecorder implements InputRecorder {
             long nanos) {
         this.host = host;
         this.recordingHeader = new RecordingHeader(
-                product,
-                nodeId,
-                epochMillis,
-                nanos,
-                configurationFile,
-                stored,
-                host.take(),
-                ReplayCompatibility.CURRENT);
+                product, nodeId, epochMillis, nanos, configurationFile, stored, host.take(), RecordingVersion.CURRENT);
         this.ring = new RecordingRingBuffer(capacity);
     }
 

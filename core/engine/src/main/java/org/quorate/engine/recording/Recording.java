@@ -2,36 +2,18 @@ package org.quorate.engine.recording;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
-import org.quorate.engine.ReplayCompatibility;
 
 /**
  * A snapshot of a flight recorder.
  *
- * <p>A file starts with a magic line, followed by blocks that each have a type, a length, a checksum and content. The
- * first block is the origin, then come the segments, and then the end block, without which the file is truncated.
- * Layout 1 is like layout 2, but lacks the byte before the origin that says whether payloads are included. Layouts 3 to
- * 9, A and B have the same format as 2, but their nodes have a different {@link ReplayCompatibility}.
+ * <p>A file starts with a line that gives its {@link RecordingVersion}, followed by blocks that each have a type, a
+ * length, a checksum and content. The first block is the origin, then come the segments, and then the end block,
+ * without which the file is truncated.
  */
 public final class Recording {
-    /** The first bytes of every file, which include the layout version. */
-    private static final byte[] MAGIC = "quorate recording B\n".getBytes(StandardCharsets.US_ASCII);
-
-    private static final int VERSION_AT = MAGIC.length - 2;
-    private static final char FIRST_LAYOUT = '1';
-    private static final char TIMEOUTS_LAYOUT = '2';
-    private static final char ICMP_LAYOUT = '3';
-    private static final char FIRST_LEASE_LAYOUT = '4';
-    private static final char DROPPED_JOINS_LAYOUT = '5';
-    private static final char MINORITY_TIMEOUT_LAYOUT = '6';
-    private static final char SECOND_COMMIT_LAYOUT = '7';
-    private static final char VAIN_WAIT_LAYOUT = '8';
-    private static final char NO_EVICTION_LAYOUT = '9';
-    private static final char MULTICAST_ACKS_LAYOUT = 'A';
     private static final int PAYLOADS = 1;
 
     private static final int ORIGIN = 1;
@@ -153,20 +135,7 @@ public final class Recording {
 
     /** Writes the file's content, compressed. */
     public void writeTo(OutputStream out) throws IOException {
-        byte[] magic = MAGIC.clone();
-        magic[VERSION_AT] = switch (recordingHeader.behavior()) {
-            case LAYOUT_2 -> TIMEOUTS_LAYOUT;
-            case LAYOUT_3 -> ICMP_LAYOUT;
-            case LAYOUT_4 -> FIRST_LEASE_LAYOUT;
-            case LAYOUT_5 -> DROPPED_JOINS_LAYOUT;
-            case LAYOUT_6 -> MINORITY_TIMEOUT_LAYOUT;
-            case LAYOUT_7 -> SECOND_COMMIT_LAYOUT;
-            case LAYOUT_8 -> VAIN_WAIT_LAYOUT;
-            case LAYOUT_9 -> NO_EVICTION_LAYOUT;
-            case LAYOUT_A -> MULTICAST_ACKS_LAYOUT;
-            case CURRENT -> MAGIC[VERSION_AT];
-        };
-        out.write(magic);
+        out.write(recordingHeader.version().inCurrentFormat().firstLine());
         ByteSink block = new ByteSink();
         block.u8(payloads ? PAYLOADS : 0);
         recordingHeader.write(block);
@@ -203,11 +172,11 @@ public final class Recording {
      * @throws DamagedRecordingException if it is not a recording, or is damaged or truncated
      */
     public static Recording read(byte[] file) throws DamagedRecordingException {
-        char layout = layout(file);
+        RecordingVersion version = RecordingVersion.read(file);
         RecordingHeader recordingHeader = null;
         boolean payloads = true;
         List<RecordingSegment> segments = new ArrayList<>();
-        int at = MAGIC.length;
+        int at = version.firstLine().length;
         while (true) {
             if (file.length - at < BLOCK_HEAD) {
                 throw cutOff(file, segments);
@@ -231,8 +200,8 @@ public final class Recording {
             ByteSource in = new ByteSource(file, body, length, "the block at byte " + at);
             at = body + length;
             if (type == ORIGIN) {
-                payloads = layout == FIRST_LAYOUT || in.u8() == PAYLOADS;
-                recordingHeader = RecordingHeader.read(in, behavior(layout));
+                payloads = !version.hasPayloadFlag() || in.u8() == PAYLOADS;
+                recordingHeader = RecordingHeader.read(in, version);
             } else if (type == SEGMENT) {
                 segments.add(next(segments, RecordingSegment.read(in)));
             } else if (recordingHeader != null) {
@@ -240,39 +209,6 @@ public final class Recording {
                 return end(last, recordingHeader, payloads, segments, file.length - at);
             }
         }
-    }
-
-    private static ReplayCompatibility behavior(char layout) {
-        return switch (layout) {
-            case FIRST_LAYOUT, TIMEOUTS_LAYOUT -> ReplayCompatibility.LAYOUT_2;
-            case ICMP_LAYOUT -> ReplayCompatibility.LAYOUT_3;
-            case FIRST_LEASE_LAYOUT -> ReplayCompatibility.LAYOUT_4;
-            case DROPPED_JOINS_LAYOUT -> ReplayCompatibility.LAYOUT_5;
-            case MINORITY_TIMEOUT_LAYOUT -> ReplayCompatibility.LAYOUT_6;
-            case SECOND_COMMIT_LAYOUT -> ReplayCompatibility.LAYOUT_7;
-            case VAIN_WAIT_LAYOUT -> ReplayCompatibility.LAYOUT_8;
-            case NO_EVICTION_LAYOUT -> ReplayCompatibility.LAYOUT_9;
-            case MULTICAST_ACKS_LAYOUT -> ReplayCompatibility.LAYOUT_A;
-            default -> ReplayCompatibility.CURRENT;
-        };
-    }
-
-    private static char layout(byte[] file) throws DamagedRecordingException {
-        int common = Math.min(file.length, VERSION_AT);
-        if (common == 0 || !Arrays.equals(file, 0, common, MAGIC, 0, common)) {
-            throw new DamagedRecordingException("this is not a Quorate recording");
-        }
-        if (file.length < MAGIC.length) {
-            throw new DamagedRecordingException("the recording is truncated: it ends after " + file.length + " bytes");
-        }
-        char layout = (char) file[VERSION_AT];
-        boolean known = (layout >= FIRST_LAYOUT && layout <= NO_EVICTION_LAYOUT)
-                || (layout >= MULTICAST_ACKS_LAYOUT && layout <= MAGIC[VERSION_AT]);
-        if (!known || file[VERSION_AT + 1] != '\n') {
-            throw new DamagedRecordingException("this is a recording of layout " + layout
-                    + ", and this program reads layouts 1 to 9, A and B: use the program that wrote it");
-        }
-        return layout;
     }
 
     private static RecordingSegment next(List<RecordingSegment> before, RecordingSegment segment)

@@ -3,7 +3,6 @@ package org.quorate.engine.recording;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.engine.PersistentNodeState;
-import org.quorate.engine.ReplayCompatibility;
 
 /**
  * The initial state of a recorded node, before its first input.
@@ -15,8 +14,7 @@ import org.quorate.engine.ReplayCompatibility;
  * @param configurationFile the path of corosync.conf
  * @param stored the node's persistent state
  * @param host the host's answers while the configuration was read
- * @param behavior the {@link org.quorate.engine.NodeDependencies#behavior}; in a file it follows from the layout
- *     version
+ * @param version the format and the behavior, which a file has in its first line
  */
 record RecordingHeader(
         String product,
@@ -26,7 +24,7 @@ record RecordingHeader(
         String configurationFile,
         PersistentNodeState stored,
         List<RecordedHostQuery> host,
-        ReplayCompatibility behavior) {
+        RecordingVersion version) {
     RecordingHeader {
         host = List.copyOf(host);
     }
@@ -43,7 +41,7 @@ record RecordingHeader(
         host.forEach(answer -> answer.write(out));
     }
 
-    static RecordingHeader read(ByteSource in, ReplayCompatibility compatibility) throws DamagedRecordingException {
+    static RecordingHeader read(ByteSource in, RecordingVersion version) throws DamagedRecordingException {
         String product = in.text();
         int nodeId = (int) in.signed();
         long epochMillis = in.signed();
@@ -57,6 +55,6 @@ record RecordingHeader(
         if (!in.isAtEnd()) {
             throw in.damaged("unexpected data follows the header");
         }
-        return new RecordingHeader(product, nodeId, epochMillis, nanos, file, stored, host, compatibility);
+        return new RecordingHeader(product, nodeId, epochMillis, nanos, file, stored, host, version);
     }
 }

@@ -16,7 +16,7 @@ import org.quorate.services.cpg.CpgPayload;
  * yields the compression results and a checksum of the outputs without payloads. The run on the copy must produce the
  * same checksum.
  *
- * <p>A recording without the node's start cannot be replayed, so its copy is made by examining the packets alone.
+ * <p>If a recording {@linkplain Replay#canOnlyShow can only be shown}, its copy is made by examining the packets alone.
  */
 public final class RecordingRedactor {
     /** The result of the attempt. */
@@ -87,7 +87,8 @@ public final class RecordingRedactor {
     }
 
     private Recording make() throws DamagedRecordingException, RefusedException {
-        if (recording.hasStart()) {
+        boolean replays = !Replay.canOnlyShow(recording);
+        if (replays) {
             runOriginal(node(ReplayedCompressionCodecs.Source.OBSERVED));
         } else {
             recording.visit(input -> {
@@ -97,7 +98,7 @@ public final class RecordingRedactor {
         }
         finder.finish();
         RecordingRingBuffer copy = new RecordingRingBuffer(Long.MAX_VALUE / 2, recording.firstInput());
-        if (recording.hasStart()) {
+        if (replays) {
             runCopy(node(ReplayedCompressionCodecs.Source.RECORDED), copy);
         } else {
             recording.visit(input -> {

@@ -37,6 +37,15 @@ public final class Replay {
     private Replay() {}
 
     /**
+     * Returns whether a replay is ruled out, because the recording lacks the node's start, or is from a build whose
+     * behavior this program cannot reproduce. Its inputs, log lines and events can still be read.
+     */
+    public static boolean canOnlyShow(Recording recording) {
+        return !recording.hasStart()
+                || ReplayedNode.policyOf(recording.origin().version()).isEmpty();
+    }
+
+    /**
      * Replays a recording, and also compares the text of log lines.
      *
      * @param clients handles the requests of clients of corosync's libraries

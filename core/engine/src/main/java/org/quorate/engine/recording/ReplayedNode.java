@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.base.StatusCode;
@@ -15,6 +16,8 @@ import org.quorate.engine.LocalClient;
 import org.quorate.engine.Node;
 import org.quorate.engine.NodeDependencies;
 import org.quorate.engine.NodeInput;
+import org.quorate.engine.NodePolicy;
+import org.quorate.engine.recording.legacy.LegacyPolicies;
 import org.quorate.knet.crypto.PacketProtection;
 
 /**
@@ -50,8 +53,8 @@ final class ReplayedNode {
      * Creates the node of a recording, in its state before the first input.
      *
      * @param source the source of compression and decompression results
-     * @throws ImpossibleReplayException if this version of the program does not read the configuration as the recorded
-     *     version did
+     * @throws ImpossibleReplayException if the recording {@linkplain Replay#canOnlyShow can only be shown}, or this
+     *     version of the program does not read the configuration as the recorded version did
      */
     static ReplayedNode of(
             Recording recording,
@@ -65,6 +68,8 @@ final class ReplayedNode {
                     + ": a replay must begin at the node's start, which is no longer in the recording");
         }
         RecordingHeader recordingHeader = recording.origin();
+        RecordingVersion version = recordingHeader.version();
+        NodePolicy policy = policyOf(version).orElseThrow(() -> unknownBehavior(version));
         ReplayDivergenceTracker whileReading = new ReplayDivergenceTracker();
         ReplayedHostEnvironment machine = new ReplayedHostEnvironment(whileReading);
         machine.expect(recordingHeader.host());
@@ -79,12 +84,27 @@ final class ReplayedNode {
                 throw new ImpossibleReplayException(
                         "this version of the program refuses the configuration: " + refused.text());
             case ConfigurationResult.Accepted accepted ->
-                new ReplayedNode(recordingHeader, accepted, source, clients, watcher, logText);
+                new ReplayedNode(recordingHeader, policy, accepted, source, clients, watcher, logText);
         };
+    }
+
+    /** Returns the policy with which a node behaves like the recorded one, if this program has it. */
+    static Optional<NodePolicy> policyOf(RecordingVersion version) {
+        return version.behavior() == RecordingVersion.CURRENT.behavior()
+                ? Optional.of(NodePolicy.LIVE)
+                : LegacyPolicies.of(version.behavior());
+    }
+
+    private static ImpossibleReplayException unknownBehavior(RecordingVersion version) {
+        String writer =
+                version.behavior() > RecordingVersion.CURRENT.behavior() ? "a later version" : "a development build";
+        return new ImpossibleReplayException(writer + " wrote this recording (layout " + version.layout()
+                + "), and this program behaves differently; its inputs and events can still be shown");
     }
 
     private ReplayedNode(
             RecordingHeader recordingHeader,
+            NodePolicy policy,
             ConfigurationResult.Accepted accepted,
             ReplayedCompressionCodecs.Source source,
             RecordedClientReplayer.Factory factory,
@@ -107,7 +127,7 @@ final class ReplayedNode {
                         (parameters, random) -> new ReplayedProtection(parameters),
                         codecs,
                         recorder,
-                        recordingHeader.behavior()));
+                        policy));
         clients = factory.create(node, () -> nanos);
         outputs.connect(clients::end);
     }

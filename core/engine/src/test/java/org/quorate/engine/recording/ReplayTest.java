@@ -537,6 +537,6 @@ final class ReplayTest {
                 .hasMessage("this is not a Quorate recording");
         assertThatThrownBy(() -> Recording.read("quorate recording C\n...".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(DamagedRecordingException.class)
-                .hasMessageContaining("layout C, and this program reads layouts 1 to 9, A and B");
+                .hasMessageContaining("layout C, which this program cannot read");
     }
 }

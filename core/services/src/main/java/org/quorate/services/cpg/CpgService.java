@@ -54,7 +54,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     private final ServiceMessageSender channel;
     private final UnresponsiveClientDetector detector;
     private final PmxcfsAckCollector ackCollector;
-    private boolean evicts = true;
+    private boolean evicts;
 
     private final CpgProcessTable processes = new CpgProcessTable();
     /** The clients, newest first. Notifications are sent in this order. */
@@ -103,9 +103,9 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         ackCollector.enable();
     }
 
-    /** Turns evictions off. This exists only for replaying recordings up to layout 9. */
-    public void neverEvictAsInLayout9() {
-        evicts = false;
+    /** Evicts a pmxcfs that has agreed to it and does not answer a probe (§3.9). */
+    public void evictUnresponsivePmxcfs() {
+        evicts = true;
     }
 
     @Override
@@ -274,7 +274,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
                 ackCollector.onAlive(connection, payload, offset, length);
             }
         }
-        return afterSending(group, sent);
+        return afterSending(isPmxcfs, sent);
     }
 
     private boolean sendWhole(CpgConnection member, byte[] payload, int offset, int length) {
@@ -288,8 +288,8 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         return channel.trySend(ServiceId.CPG, CpgMulticastMessage.WHOLE_FUNCTION, header, payload, offset, length);
     }
 
-    private StatusCode afterSending(GroupName group, boolean sent) {
-        if (sent && group.isPmxcfsDatabase()) {
+    private StatusCode afterSending(boolean isPmxcfs, boolean sent) {
+        if (sent && isPmxcfs) {
             // pmxcfs acknowledges a write when it is delivered, so it must not get further ahead of other nodes than on
             // corosync.
             channel.excludeFromLinger();
@@ -339,7 +339,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         boolean sent = channel.trySend(
                 ServiceId.CPG, CpgMulticastMessage.FRAGMENT_FUNCTION, fragmentHeader, payload, offset, length);
         Arrays.fill(fragmentHeader, (byte) 0);
-        return afterSending(group, sent);
+        return afterSending(group.isPmxcfsDatabase(), sent);
     }
 
     private static boolean maySend(CpgConnection connection) {

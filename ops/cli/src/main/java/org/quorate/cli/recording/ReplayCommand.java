@@ -26,7 +26,8 @@ import picocli.CommandLine.Parameters;
         name = "replay",
         description = "Replay a recording, and compare the node's outputs with the recorded ones."
                 + " Exit status: 0 if they are identical," + " 1 if they differ or the file is unreadable, 100 if the"
-                + " recording lacks the node's start and can only be shown.")
+                + " recording can only be shown: it lacks the node's start, or is from a development build or a"
+                + " later version that behaves differently.")
 public final class ReplayCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FILE",
@@ -85,7 +86,8 @@ public final class ReplayCommand implements Callable<Integer> {
         ReplayTotals totals = new ReplayTotals();
         ReplayWatcher steps = step ? new ReplayStepPrinter(recording, from, to, json, System.out) : ReplayWatcher.NONE;
         ReplayWatcher both = new TeeReplayWatcher(totals, steps);
-        if (!recording.hasStart()) {
+        boolean canOnlyShow = Replay.canOnlyShow(recording);
+        if (canOnlyShow) {
             recording.visit(input -> {
                 both.onInput(input);
                 both.afterInput(input);
@@ -100,7 +102,7 @@ public final class ReplayCommand implements Callable<Integer> {
         return switch (outcome) {
             case Replay.Outcome.Identical _ -> ExitCode.OK;
             case Replay.Outcome.Different _ -> ExitCode.ERROR;
-            case Replay.Outcome.Impossible _ -> recording.hasStart() ? ExitCode.ERROR : ExitCode.DEGRADED;
+            case Replay.Outcome.Impossible _ -> canOnlyShow ? ExitCode.DEGRADED : ExitCode.ERROR;
         };
     }
 }

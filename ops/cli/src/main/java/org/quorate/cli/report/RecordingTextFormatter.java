@@ -40,7 +40,7 @@ public final class RecordingTextFormatter {
                         .map(entry -> entry.getValue() + " " + entry.getKey())
                         .collect(Collectors.joining(", ")))
                 .append('\n');
-        if (recording.hasStart()) {
+        if (!Replay.canOnlyShow(recording)) {
             text.append("  outputs             ")
                     .append(totals.datagramsSent())
                     .append(" datagrams, ")

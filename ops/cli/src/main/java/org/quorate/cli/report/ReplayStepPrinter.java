@@ -12,6 +12,7 @@ import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.NodeEvent;
 import org.quorate.engine.recording.RecordedInput;
 import org.quorate.engine.recording.Recording;
+import org.quorate.engine.recording.Replay;
 import org.quorate.engine.recording.ReplayWatcher;
 import org.quorate.knet.KnetPacketDescriber;
 
@@ -46,7 +47,7 @@ public final class ReplayStepPrinter implements ReplayWatcher {
     public void onInput(RecordedInput input) {
         effects.clear();
         shown = input.number() >= from && input.number() <= to;
-        if (shown && !recording.hasStart()) {
+        if (shown && Replay.canOnlyShow(recording)) {
             effects.addAll(input.notes());
         }
     }

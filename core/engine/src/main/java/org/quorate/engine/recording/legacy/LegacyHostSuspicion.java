@@ -1,8 +1,7 @@
-package org.quorate.knet;
+package org.quorate.engine.recording.legacy;
 
 /**
- * Holds the evidence that one host has failed, for replaying recordings of layout 3. Any authenticated packet from the
- * host counts as a sign of life.
+ * Holds the evidence that one host has failed. Any authenticated packet from the host counts as a sign of life.
  */
 final class LegacyHostSuspicion {
     /** Whether nothing has been received since a ping was sent. */

@@ -1,12 +1,14 @@
-package org.quorate.knet;
+package org.quorate.engine.recording.legacy;
 
 import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
+import org.quorate.knet.KnetHost;
+import org.quorate.knet.Link;
+import org.quorate.knet.LinkProber;
 
 /**
- * Exists only for replaying recordings of layout 3, whose nodes evicted a host that answered with ICMP "port
- * unreachable" on every link. That is unsafe, because a firewall sends the same error for a process that is alive, and
- * no configuration turns it on. A replay must repeat what the recorded node did, so this class must not change.
+ * Evicts a host that answers with ICMP "port unreachable" on every link. That is unsafe, because a firewall sends the
+ * same error for a process that is alive.
  */
 final class LegacyIcmpEviction {
     /**
@@ -19,24 +21,22 @@ final class LegacyIcmpEviction {
     private static final int MOST_ROUNDS = 60;
 
     private final Timers timers;
-    private final KnetHostTable hosts;
     private final LinkProber linkProber;
-    private final LegacySilenceEviction departures;
+    private final LegacyFailureDetector detector;
     private final Timer step;
     private boolean isOn;
 
-    LegacyIcmpEviction(Timers timers, KnetHostTable hosts, LinkProber linkProber, LegacySilenceEviction departures) {
+    LegacyIcmpEviction(Timers timers, LinkProber linkProber, LegacyFailureDetector detector) {
         this.timers = timers;
-        this.hosts = hosts;
         this.linkProber = linkProber;
-        this.departures = departures;
+        this.detector = detector;
         this.step = timers.create("refusing hosts", this::onStep);
     }
 
     void setOn(boolean on) {
         isOn = on;
-        for (KnetHost host : hosts.all()) {
-            host.hostSuspicion.isSuspected &= on;
+        for (KnetHost host : linkProber.hosts()) {
+            detector.suspicionOf(host).isSuspected &= on;
         }
     }
 
@@ -45,44 +45,44 @@ final class LegacyIcmpEviction {
      * port.
      */
     void onRefused(Link link) {
-        LegacyHostSuspicion hostSuspicion = link.host.hostSuspicion;
+        LegacyHostSuspicion hostSuspicion = detector.suspicionOf(link.host());
         if (!hostSuspicion.isSuspected) {
             if (!isOn || !link.isUp() || hostSuspicion.isTold) {
                 return;
             }
             hostSuspicion.isSuspected = true;
-            hostSuspicion.doubtfulLinks = link.host.linksUp();
+            hostSuspicion.doubtfulLinks = link.host().linksUp();
             hostSuspicion.rounds = 0;
-            ask(link.host);
+            ask(link.host());
             if (!step.isArmed()) {
                 step.start(LinkProber.STEP_NANOS);
             }
         }
-        hostSuspicion.doubtfulLinks &= ~(1 << link.id);
+        hostSuspicion.doubtfulLinks &= ~(1 << link.status().link());
     }
 
     /**
      * Pings all links of the host, including those that are down, because a refusal takes a link down at the next tick.
      */
     private void ask(KnetHost host) {
-        host.hostSuspicion.rounds++;
-        host.hostSuspicion.roundNanos = timers.nowNanos();
-        for (Link link : host.links) {
-            if (link != null && link.enabled) {
+        detector.suspicionOf(host).rounds++;
+        detector.suspicionOf(host).roundNanos = timers.nowNanos();
+        for (Link link : host.configuredLinks()) {
+            if (link.status().enabled()) {
                 linkProber.probe(link);
             }
         }
-        host.hostSuspicion.isHeard = false;
+        detector.suspicionOf(host).isHeard = false;
     }
 
     private void onStep() {
         boolean goesOn = false;
-        for (KnetHost host : hosts.all()) {
-            if (host.hostSuspicion.isSuspected
-                    && timers.nowNanos() - host.hostSuspicion.roundNanos >= patienceNanos(host)) {
+        for (KnetHost host : linkProber.hosts()) {
+            if (detector.suspicionOf(host).isSuspected
+                    && timers.nowNanos() - detector.suspicionOf(host).roundNanos >= patienceNanos(host)) {
                 judge(host);
             }
-            goesOn |= host.hostSuspicion.isSuspected;
+            goesOn |= detector.suspicionOf(host).isSuspected;
         }
         if (goesOn) {
             step.start(LinkProber.STEP_NANOS);
@@ -90,14 +90,14 @@ final class LegacyIcmpEviction {
     }
 
     private void judge(KnetHost host) {
-        LegacyHostSuspicion hostSuspicion = host.hostSuspicion;
+        LegacyHostSuspicion hostSuspicion = detector.suspicionOf(host);
         // A packet that arrived in the first round may be the last one that the process sent, read only after the
         // refusal.
         if ((hostSuspicion.isHeard && hostSuspicion.rounds > 1) || hostSuspicion.rounds > MOST_ROUNDS) {
             hostSuspicion.isSuspected = false;
         } else if (hostSuspicion.rounds >= ROUNDS && hostSuspicion.doubtfulLinks == 0) {
             hostSuspicion.isSuspected = false;
-            departures.reportFailed(host, "is gone: its machine refuses packets on every link");
+            detector.reportFailed(host, "is gone: its machine refuses packets on every link");
         } else {
             ask(host);
         }
@@ -106,8 +106,8 @@ final class LegacyIcmpEviction {
     /** Returns how long to wait for the host's answers, rounded to the nearest step. */
     private static long patienceNanos(KnetHost host) {
         long longest = 0;
-        for (Link link : host.links) {
-            longest = link == null ? longest : Math.max(longest, LinkProber.answerTimeoutNanos(link));
+        for (Link link : host.configuredLinks()) {
+            longest = Math.max(longest, LinkProber.answerTimeoutNanos(link));
         }
         return longest - LinkProber.STEP_NANOS / 2;
     }

@@ -1,0 +1,48 @@
+package org.quorate.engine;
+
+import org.quorate.config.FailureDetectionSettings;
+import org.quorate.config.TotemParameters;
+import org.quorate.config.cmap.Cmap;
+import org.quorate.knet.KnetPolicy;
+import org.quorate.totem.TotemPolicy;
+
+/**
+ * The choices of a node that no configuration can change. Every running node uses the defaults. Only a replay overrides
+ * them, to behave like the release that wrote a recording (docs/internals/architecture.md#recording-and-replay).
+ */
+public interface NodePolicy extends KnetPolicy, TotemPolicy {
+    NodePolicy LIVE = new NodePolicy() {};
+
+    /** Returns the parameters that Totem uses. {@code cmap} shows which keys are set. */
+    default TotemParameters totem(TotemParameters configured, Cmap cmap) {
+        return configured;
+    }
+
+    /** Returns the settings by which failures are detected. */
+    default FailureDetectionSettings detection(FailureDetectionSettings configured) {
+        return configured;
+    }
+
+    /** Returns whether the node takes part in exit notices. */
+    default boolean hasExitNotices() {
+        return true;
+    }
+
+    /**
+     * Returns whether Totem acts on signs that this node cannot send: with {@code fast_recovery} on unanswered pings,
+     * and without it on a lost commit token.
+     */
+    default boolean actsOnOneWayFaults() {
+        return true;
+    }
+
+    /** Returns whether an unresponsive pmxcfs is evicted from its groups. */
+    default boolean evictsPmxcfs() {
+        return true;
+    }
+
+    /** Returns whether the token carries the acknowledgements of pmxcfs. */
+    default boolean carriesAcks() {
+        return true;
+    }
+}

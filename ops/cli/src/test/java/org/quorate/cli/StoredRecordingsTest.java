@@ -1,0 +1,110 @@
+package org.quorate.cli;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.base.wire.Endian;
+
+/** Tests {@code quorate replay} on recordings of every layout. Each lies in a folder named after the commit that wrote it. */
+final class StoredRecordingsTest {
+    private static final Path STORED = Path.of("src/test/resources/org/quorate/cli");
+
+    @RegisterExtension
+    private final CapturedConsole console = new CapturedConsole();
+
+    /** If the file of the current layout fails, the ring's behavior has changed, and needs a new number. */
+    @ParameterizedTest(name = "layout {0}: {1}")
+    @CsvSource({
+        "2, 1f2e2ac/node.rec, all 1460 inputs",
+        "3, e3458d7/lingering-token.rec, A new membership",
+        "3, e3458d7/icmp-eviction.rec, node 3 is gone: its machine refuses packets",
+        "9, 2fd675ec/reload.rec, reload",
+        "9, 5ef074ef/writes-and-crash.rec, Members left: 3",
+        "B, 9ccd5b73/writes-and-crash.rec, Members left: 3"
+    })
+    void theLayoutOfAReleaseReplaysBitForBit(String layout, String name, String event) {
+        Path file = STORED.resolve(name);
+        assertThat(file).content(ISO_8859_1).startsWith("quorate recording " + layout + "\n");
+        assertThat(Main.execute("replay", file.toString(), "--step")).isZero();
+        assertThat(console.out()).contains(event, "identical outputs: all");
+    }
+
+    @ParameterizedTest(name = "layout {0}")
+    @CsvSource({
+        "4, dea5c75d/late-link-down.rec",
+        "5, 99ffead0/dropped-joins.rec",
+        "6, a8f54a5c/unanswered-pings.rec",
+        "7, cc0ed44c/second-commit.rec",
+        "8, 318791b3/two-writers.rec",
+        "A, edc0d495/multicast-acks.rec"
+    })
+    void theLayoutOfADevelopmentBuildIsShown(String layout, String name) {
+        assertThat(Main.execute("replay", STORED.resolve(name).toString(), "--step"))
+                .isEqualTo(100);
+        assertThat(console.out())
+                .contains("#0 ", "notice: A new membership", "QuorumChanged")
+                .contains("Not replayed: a development build wrote this recording (layout " + layout + ")");
+        assertThat(console.err()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5ef074ef/writes-and-crash.rec, 0, identical", "edc0d495/multicast-acks.rec, 100, not_run"})
+    void aCopyWithoutPayloadsKeepsItsLayout(String name, int status, String outcome, @TempDir Path directory)
+            throws IOException {
+        String copy = directory.resolve("copy.rec").toString();
+        assertThat(Main.execute("replay", STORED.resolve(name).toString(), "--without-payloads", copy))
+                .isEqualTo(status);
+        console.clear();
+
+        assertThat(Main.execute("replay", copy, "--json")).isEqualTo(status);
+        JsonNode summary = new ObjectMapper().readTree(console.out());
+        assertThat(summary.required("outcome").asText()).isEqualTo(outcome);
+        assertThat(summary.required("has_payloads").asBoolean()).isFalse();
+        assertThat(summary.fieldNames()).toIterable().contains("datagrams_sent", "client_outputs");
+    }
+
+    @Test
+    void aLaterBehaviorInAKnownFormatIsShown(@TempDir Path directory) throws IOException {
+        String later = Files.readString(STORED.resolve("2fd675ec/reload.rec"), ISO_8859_1)
+                .replaceFirst("9\n", "2.120\n");
+        Path file = Files.writeString(directory.resolve("later.rec"), later, ISO_8859_1);
+
+        assertThat(Main.execute("replay", file.toString(), "--step")).isEqualTo(100);
+        assertThat(console.out())
+                .contains("notice: A new membership", "a later version wrote this recording (layout 2.120)");
+    }
+
+    /** Layout 1 is layout 2 without the first byte of the first block, which says whether the file has payloads. */
+    @Test
+    void theFirstLayoutIsStillRead(@TempDir Path directory) throws IOException {
+        byte[] file = Files.readAllBytes(STORED.resolve("1f2e2ac/node.rec"));
+        int magic = "quorate recording 2\n".length();
+        int length = Endian.LITTLE.getInt(file, magic + 1);
+        int body = magic + 9;
+        CRC32C sum = new CRC32C();
+        sum.update(file, body + 1, length - 1);
+        Endian.LITTLE.putInt(file, magic + 1, length - 1);
+        Endian.LITTLE.putInt(file, magic + 5, (int) sum.getValue());
+        byte[] first = new byte[file.length - 1];
+        System.arraycopy(file, 0, first, 0, body);
+        System.arraycopy(file, body + 1, first, body, first.length - body);
+        first[magic - 2] = '1';
+
+        assertThat(Main.execute(
+                        "replay",
+                        Files.write(directory.resolve("first.rec"), first).toString()))
+                .isZero();
+        assertThat(console.out()).contains("identical outputs: all 1460 inputs").doesNotContain("replaced with zeros");
+    }
+}
