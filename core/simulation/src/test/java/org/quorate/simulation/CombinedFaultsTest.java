@@ -152,12 +152,7 @@ class CombinedFaultsTest {
                     .totem("token: " + tokenMs)
                     .totem("token_coefficient: 0"));
             ring.cluster.setFaults((_, _, _) -> true, faults -> faults.withDelay(roundTripMs * MS / 2, 0));
-            ring.settle(5000 + waitMs);
-            ring.cut((from, _, _) -> from == 1);
-            TotemParameters totem = ring.cluster.node(1).configuration().totem();
-            assertThat(ring.overlapMs(1))
-                    .as("cut after %d ms", waitMs)
-                    .isLessThanOrEqualTo(totem.get(HOLD_MS) + totem.get(JOIN_MS));
+            assertMutedNodeLosesQuorumInTime(ring, 5000 + waitMs, 0);
         }
     }
 
@@ -169,13 +164,17 @@ class CombinedFaultsTest {
             QuorumReportRecorder ring = new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(3));
             ring.cluster.setFaults(
                     (from, to, _) -> from == 1 || to == 1, faults -> faults.withDelay(roundTripMs * MS / 2, 0));
-            ring.settle(8000 + waitMs);
-            ring.cut((from, _, _) -> from == 1);
-            TotemParameters totem = ring.cluster.node(1).configuration().totem();
-            assertThat(ring.overlapMs(1))
-                    .as("cut after %d ms", waitMs)
-                    .isLessThanOrEqualTo(totem.get(HOLD_MS) + totem.get(JOIN_MS) + roundTripMs / 2);
+            assertMutedNodeLosesQuorumInTime(ring, 8000 + waitMs, roundTripMs / 2);
         }
+    }
+
+    private static void assertMutedNodeLosesQuorumInTime(QuorumReportRecorder ring, int cutAfterMs, int graceMs) {
+        ring.settle(cutAfterMs);
+        ring.cut((from, _, _) -> from == 1);
+        TotemParameters totem = ring.cluster.node(1).configuration().totem();
+        assertThat(ring.overlapMs(1))
+                .as("cut after %d ms", cutAfterMs)
+                .isLessThanOrEqualTo(totem.get(HOLD_MS) + totem.get(JOIN_MS) + graceMs);
     }
 
     /** The cuts cover both rounds of the commit token. Five nodes have a token timeout of 4950 ms. */

@@ -15,8 +15,7 @@ final class HeapShrinkerHook implements EventLoopHook {
     /** With a larger limit, the heap may hold the file system too, and a collection could take too long. */
     private static final long LARGEST_HEAP_BYTES = 256L << 20;
 
-    /** The whole ring waits for a collection, so only a heavy load may cause one. */
-    private final HeapShrinker heap = HeapShrinker.permitting(32, 32);
+    private final HeapShrinker heap = HeapShrinker.forRing();
 
     private final boolean isEnabled = Runtime.getRuntime().maxMemory() <= LARGEST_HEAP_BYTES;
     private long nextTickNanos;

@@ -262,6 +262,14 @@ final class RunningNode implements AutoCloseable {
 
     private record Backend(DaemonInfo info, EventLoopTaskQueue requests, DaemonNodeOperations operations)
             implements ControlBackend {
+        /** Tests raise the timeout, because their daemons start without an AOT cache on a busy machine. */
+        private static final long NODE_TIMEOUT_MS = Long.getLong("org.quorate.control.nodeTimeoutMs", 500);
+
+        @Override
+        public long nodeTimeoutMs() {
+            return NODE_TIMEOUT_MS;
+        }
+
         @Override
         public boolean submit(Task task) {
             return requests.submit(() -> task.run(operations));

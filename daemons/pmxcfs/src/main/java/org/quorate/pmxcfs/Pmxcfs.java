@@ -154,9 +154,7 @@ public final class Pmxcfs {
 
     private int runLocked(PrintStream out) throws PmxcfsStartException, InterruptedException {
         try (SignalReceiver signals = signals()) {
-            // Writing a file of 1 MiB leaves several MiB of garbage, so with less room the collections would slow it
-            // down.
-            PmxcfsLifecycle started = PmxcfsLifecycle.start(options, HeapShrinker.permitting(64, 2), log);
+            PmxcfsLifecycle started = PmxcfsLifecycle.start(options, HeapShrinker.forFileSystem(), log);
             int status;
             try (started) {
                 log.problems().started();

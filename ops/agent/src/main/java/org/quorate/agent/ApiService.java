@@ -57,7 +57,7 @@ public final class ApiService {
 
     private static void serve(OperatorConsole log, ServiceProblemFile problems)
             throws IOException, GeneralSecurityException {
-        HeapShrinker heap = HeapShrinker.permitting(16, 2);
+        HeapShrinker heap = HeapShrinker.forIdleService();
         ReloadedSettings settings = new ReloadedSettings(ApiSettings.FILE, log, problems);
         NodeFactsCollector collector = new NodeFactsCollector(NodePaths.machine());
         AlertService alerts = new AlertService(

@@ -52,6 +52,12 @@ public final class HeapShrinker {
     private long lastHeldBytes;
     private int quietTicks;
 
+    /**
+     * Creates a shrinker.
+     *
+     * @param leastGrowthMebibytes how far the heap may grow during work; less saves memory and costs more collections
+     * @param leastGainMebibytes how much a collection at rest must be expected to return
+     */
     HeapShrinker(Heap heap, long leastGrowthMebibytes, long leastGainMebibytes) {
         this.heap = heap;
         this.leastGrowthBytes = leastGrowthMebibytes * MEBIBYTE;
@@ -59,14 +65,22 @@ public final class HeapShrinker {
         this.keptBytes = heap.size();
     }
 
+    /** Returns the daemon's shrinker. The whole ring waits for a collection, so only a heavy load may cause one. */
+    public static HeapShrinker forRing() {
+        return new HeapShrinker(new JavaHeap(), 32, 32);
+    }
+
     /**
-     * Returns a shrinker for the heap of this JVM.
-     *
-     * @param growthMebibytes how far the heap may grow during work; less saves memory and costs more collections
-     * @param gainMebibytes how much a collection at rest must be expected to return
+     * Returns the shrinker of pmxcfs. Writing a file of 1 MiB leaves several MiB of garbage, so with less room the
+     * collections would slow it down.
      */
-    public static HeapShrinker permitting(int growthMebibytes, int gainMebibytes) {
-        return new HeapShrinker(new JavaHeap(), growthMebibytes, gainMebibytes);
+    public static HeapShrinker forFileSystem() {
+        return new HeapShrinker(new JavaHeap(), 64, 2);
+    }
+
+    /** Returns the shrinker of a service that is mostly idle, and that a short pause does not harm. */
+    public static HeapShrinker forIdleService() {
+        return new HeapShrinker(new JavaHeap(), 16, 2);
     }
 
     /** Returns a shrinker that never collects, for code that shares its JVM with something that must not be paused. */

@@ -207,7 +207,7 @@ public final class TreeReplication implements ReplicatedState {
             case Decoded.Value<Entry>(Entry entry) -> {
                 // The leader sends what any member lacks. Of an entry that this tree has already, only a reference is
                 // kept.
-                updateMemory += entry.equals(tree.byInode(entry.inode())) ? Entry.OVERHEAD : entry.memory();
+                updateMemory += tree.ownCopyOf(entry) != null ? Entry.OVERHEAD : entry.memory();
                 if (tree.reserveMemory(updateMemory)) {
                     updates.add(tree.stage(entry));
                 } else {
@@ -238,7 +238,7 @@ public final class TreeReplication implements ReplicatedState {
         long version = tree.root().version();
         return updates.stream()
                 .filter(entry -> Long.compareUnsigned(entry.version(), version) <= 0)
-                .filter(entry -> !entry.equals(tree.byInode(entry.inode())))
+                .filter(entry -> tree.ownCopyOf(entry) == null)
                 .mapToLong(entry -> entry.version() - 1)
                 .min();
     }

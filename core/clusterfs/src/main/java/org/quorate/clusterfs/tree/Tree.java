@@ -184,8 +184,14 @@ public final class Tree {
      * {@link #releaseMemory}, unless it has been committed.
      */
     public Entry stage(Entry update) {
-        Entry own = byInode(update.inode());
-        return own != null && own.equals(update) ? own : staging.stage(update, memory());
+        Entry own = ownCopyOf(update);
+        return own != null ? own : staging.stage(update, memory());
+    }
+
+    /** Returns this tree's entry that equals another tree's, or null if there is none. */
+    public @Nullable Entry ownCopyOf(Entry other) {
+        Entry own = byInode(other.inode());
+        return other.equals(own) ? own : null;
     }
 
     /** Ends the reservation and empties the spool, because the leader's entries have been applied or discarded. */

@@ -15,13 +15,8 @@ public interface ControlBackend {
      */
     boolean submit(Task task);
 
-    /**
-     * Returns how long the node's thread may take before the client gets a timeout, in ms. Tests raise it, because
-     * their daemons start without an AOT cache on a busy machine.
-     */
-    default long nodeTimeoutMs() {
-        return Long.getLong("org.quorate.control.nodeTimeoutMs", 500);
-    }
+    /** Returns how long the node's thread may take before the client gets a timeout, in ms. */
+    long nodeTimeoutMs();
 
     /** Returns the timeout for requests that involve other nodes, in ms. */
     default long clusterTimeoutMs() {

@@ -77,7 +77,7 @@ public final class HaMain {
     private final LinuxMountPoint mountPoint = new LinuxMountPoint(ETC_PVE);
     private final PveMount files = new PveMount(mountPoint);
     private final HaClock clock = new SystemHaClock();
-    private final HeapShrinker heap = HeapShrinker.permitting(16, 2);
+    private final HeapShrinker heap = HeapShrinker.forIdleService();
 
     private final Machine machine = new LinuxMachine(line -> journal.log(Level.WARNING, line));
     private volatile boolean isMachineGoingDown;

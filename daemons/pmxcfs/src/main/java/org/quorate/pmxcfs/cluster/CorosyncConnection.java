@@ -345,10 +345,14 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
         }
     }
 
-    /** Runs a task on the owner thread, which may have stopped already while this thread is ending. */
     private void runOnOwner(Runnable task) {
+        unlessOwnerStopped(() -> owner.accept(task));
+    }
+
+    /** Makes a call to the owner thread, which may have stopped already while this thread is ending. */
+    private void unlessOwnerStopped(Runnable call) {
         try {
-            owner.accept(task);
+            call.run();
         } catch (ServiceStoppedException over) {
             stopping = true;
         }
@@ -581,6 +585,7 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
     }
 
     private void forget(CpgGroupSession membership) {
+        // The leave below would do this later, and only for the current session.
         membership.stopSending();
         if (current.remove(membership.group(), membership)) {
             // Its join may run on a later connection. A member whose events are ignored would block every exchange of
@@ -627,11 +632,7 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
             }
         });
         if (waitingBytes.get() > MOST_WAITING_BYTES) {
-            try {
-                awaitOwner.run();
-            } catch (ServiceStoppedException over) {
-                stopping = true;
-            }
+            unlessOwnerStopped(awaitOwner);
         }
     }
 
