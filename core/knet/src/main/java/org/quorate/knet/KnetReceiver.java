@@ -219,6 +219,8 @@ final class KnetReceiver {
         } else {
             sender.onUntimedPing(ping.seq());
         }
+        // Several pongs for one ping would bring corosync's link up sooner. But that defeats knet_pong_count, and two
+        // corosync nodes would meet this node before each other, which delays the ring.
         leases.answer(link, ping, packet, offset);
         linkProber.onPing(link);
     }

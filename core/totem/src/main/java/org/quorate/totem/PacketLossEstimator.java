@@ -13,7 +13,10 @@ final class PacketLossEstimator {
 
     private static final int MOST_LOSSES = 64;
 
-    /** Packets are sized so that about one in this many has to be retransmitted. */
+    /**
+     * Packets are sized so that about one in this many has to be retransmitted. Larger packets would speed up small
+     * messages at the cost of large ones, and smaller packets slow down both.
+     */
     private static final int PACKETS_A_LOSS = 12;
 
     /** The minimum number of losses for an estimate. A single loss means nothing. */

@@ -48,7 +48,10 @@ final class DoctorService {
         Thread.ofPlatform().daemon().name("rehearsal").start(() -> warmUp(log));
     }
 
-    /** Warms up the code that collects facts, and the checks. The first query matters most, and would otherwise run cold. */
+    /**
+     * Warms up the code that collects facts, and the checks. The first query matters most, and would otherwise run cold.
+     * Omitting this would save the memory of those classes only until that query.
+     */
     private static void warmUp(OperatorConsole log) {
         try {
             do {

@@ -22,7 +22,7 @@ final class KernelCacheEntry {
 
     /**
      * The time after a change during which no content is cached, because the kernel ignores attributes that race with an
-     * invalidation and reads by older ones.
+     * invalidation and reads by older ones. Caching sooner gains little, and lets readers see a truncated file.
      */
     private static final long UNREST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
