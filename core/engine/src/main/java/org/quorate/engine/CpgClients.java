@@ -120,10 +120,6 @@ final class CpgClients {
         return StatusCode.OK;
     }
 
-    boolean hasRoomFor(int bytes) {
-        return gate.permission(ServiceId.CPG, MULTICAST, bytes) == StatusCode.OK;
-    }
-
     StatusCode disconnect(long client) {
         CpgConnection connection = connections.remove(client);
         ClientListener gone = deliveries.remove(client);

@@ -683,11 +683,6 @@ public final class Node {
                 request(nowNanos, new NodeInput.CpgDisconnect(client), () -> cpgClients.disconnect(client));
     }
 
-    /** Returns whether a {@link #cpgSend} of this many bytes would be accepted now. */
-    public boolean hasRoomFor(int bytes) {
-        return !over && cpgClients.hasRoomFor(bytes);
-    }
-
     // ---- Queries. They may be called at any time, are not inputs and change nothing.
 
     /** Returns the configuration that is currently in effect. */

@@ -97,10 +97,6 @@ final class MessagePacker {
         return 100 - (available() - RESERVED_AT_START) * 100 / queueSlots;
     }
 
-    int reservedSlots() {
-        return RESERVED_AT_START;
-    }
-
     // ------------------------------------------------------------------- send
 
     /** Accepts a message, or returns false if there is no room. */

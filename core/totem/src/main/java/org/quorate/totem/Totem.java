@@ -370,20 +370,10 @@ public final class Totem implements OrderedSender {
         return !ring.left && messagePacker.hasRoomFor(bytes);
     }
 
-    /** Returns how full the send queue is, in percent. */
-    public int queueFillPercent() {
-        return messagePacker.fillPercent();
-    }
-
     /** Returns the fill level of the send queue, on which the rate limit for clients is based (spec 20 §7.5). */
     public SendQueueLevel queueLevel() {
         queueLevel = queueLevel.next(messagePacker.fillPercent());
         return queueLevel;
-    }
-
-    /** Returns the number of reserved slots, for {@code stats.pg.msg_reserved}. */
-    public int reservedSlots() {
-        return messagePacker.reservedSlots();
     }
 
     @Override
