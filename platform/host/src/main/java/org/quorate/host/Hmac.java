@@ -27,10 +27,19 @@ public final class Hmac {
      * @param key at least one byte
      */
     public static byte[] of(byte[] key, byte[] message) {
+        return withKey(key).doFinal(message);
+    }
+
+    /**
+     * Returns an instance with which one thread can authenticate many messages.
+     *
+     * @param key at least one byte
+     */
+    public static Mac withKey(byte[] key) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            return mac.doFinal(message);
+            return mac;
         } catch (GeneralSecurityException everyJavaHasIt) {
             throw new IllegalStateException(everyJavaHasIt);
         }

@@ -278,6 +278,7 @@ public final class Crm {
             return;
         }
         try {
+            // The write of the status checks the term again, but by then the round has acted.
             if (env.policy().hasTerms() && !env.store().holdsTerm()) {
                 throw new HaException("another CRM has ended its term");
             }

@@ -126,7 +126,7 @@ final class CrmCommands {
         }
         for (String partner : round.selector.rules().negativePartners(sid)) {
             ServiceEntry other = status.services.get(partner);
-            if (other != null && other.node.equals(target) && (other.target == null || other.target.equals(target))) {
+            if (other != null && other.staysOn(target)) {
                 log.error("crm command '" + line + "' error - service '" + partner + "' on node '" + target
                         + "' in negative affinity with service '" + sid + "'");
                 return;

@@ -27,26 +27,4 @@ public record LeaseReport(
         SortedMap<String, String> pausableOnSharedStorage,
         boolean isVirtual,
         boolean hasFenceDevice,
-        int nodeId) {
-    /** Creates the report of a physical machine without a fence device. */
-    public LeaseReport(
-            String votes,
-            long extendedAt,
-            long extensionMillis,
-            boolean isDetached,
-            LeaseObstacle obstacle,
-            SortedSet<String> unreachable,
-            SortedMap<String, String> pausableOnSharedStorage) {
-        this(
-                votes,
-                extendedAt,
-                extensionMillis,
-                isDetached,
-                obstacle,
-                unreachable,
-                pausableOnSharedStorage,
-                false,
-                false,
-                0);
-    }
-}
+        int nodeId) {}

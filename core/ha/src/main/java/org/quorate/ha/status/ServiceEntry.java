@@ -86,6 +86,11 @@ public final class ServiceEntry {
         isFailing = false;
     }
 
+    /** Returns whether the service is on this node, and is not moving to another one. */
+    public boolean staysOn(String host) {
+        return node.equals(host) && (target == null || target.equals(host));
+    }
+
     /** Returns the state that operators are shown, which is {@code error} for a service that is failing. */
     public ServiceState shownState() {
         return isFailing ? ServiceState.ERROR : state;

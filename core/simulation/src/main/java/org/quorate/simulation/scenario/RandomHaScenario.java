@@ -249,7 +249,7 @@ public final class RandomHaScenario {
 
     /**
      * Proxmox's policy fails if a service is added, or the clocks jump, between a node's isolation and its reset. Independent faults
-     * hit that minute in less than one run of a thousand.
+     * rarely hit that minute.
      */
     private void addCoincidence(int isolated) {
         int delayMillis = 10_000 + coincidences.nextInt(20_000);

@@ -147,7 +147,7 @@ public final class HaMain {
                 environment(node, crmLog),
                 environment(node, lrmLog),
                 NodeResourceDriver.of(
-                        new SystemdDriver(RUN.resolve("permits"), ForeignWork.LOCAL),
+                        new SystemdDriver(ForeignWork.LOCAL),
                         new GuestDriver(node, files, perl, lrmLog::info),
                         lrmLog::warn));
     }

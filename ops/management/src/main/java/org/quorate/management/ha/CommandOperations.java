@@ -2,6 +2,7 @@ package org.quorate.management.ha;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import org.quorate.ha.HaException;
@@ -32,13 +33,17 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         String sid = managedService(parameters);
         String node = parameters.text("node");
         SortedMap<String, ServiceEntry> entries = files.store.readManagerStatus().services;
-        requireNoObstacle(sid, node);
         CompiledRules rules = files.compiledRules();
+        boolean movesHostService = ServiceIds.isHostService(sid)
+                || rules.positivePartners(sid).stream().anyMatch(ServiceIds::isHostService);
+        Map<String, FailureReport> failures =
+                movesHostService ? files.snapshot().lrm(node).failures() : Map.of();
+        requireNoObstacle(sid, node, failures);
         for (String partner : rules.positivePartners(sid)) {
             ServiceEntry entry = entries.get(partner);
             if (entry != null && entry.state == ServiceState.STARTED && !entry.node.equals(node)) {
                 files.requireNotPinned(partner);
-                requireNoObstacle(partner, node);
+                requireNoObstacle(partner, node, failures);
             }
         }
         ObjectNode result = ApiJson.object().put("sid", sid).put("requested-node", node);
@@ -48,8 +53,7 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
                         result.withArrayProperty("comigrated-resources").add(partner));
         for (String partner : rules.negativePartners(sid)) {
             ServiceEntry entry = entries.get(partner);
-            // The master lets the move pass if the partner is on its way to another node.
-            if (entry != null && entry.node.equals(node) && (entry.target == null || entry.target.equals(node))) {
+            if (entry != null && entry.staysOn(node)) {
                 result.withArrayProperty("blocking-resources")
                         .addObject()
                         .put("sid", partner)
@@ -61,10 +65,8 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
     }
 
     /** The service would be stopped here, fail there, and come back. */
-    private void requireNoObstacle(String sid, String node) {
-        FailureReport report = ServiceIds.isHostService(sid)
-                ? files.snapshot().lrm(node).failures().get(sid)
-                : null;
+    private static void requireNoObstacle(String sid, String node, Map<String, FailureReport> failures) {
+        FailureReport report = ServiceIds.isHostService(sid) ? failures.get(sid) : null;
         if (report != null && report.isBlocked() && !report.hasGivenUp()) {
             throw new HaException("node '" + node + "' cannot run service '" + sid + "', because " + report.reason());
         }

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.ResourceType;
 import org.quorate.ha.daemons.spi.ResourceContainment;
+import org.quorate.ha.daemons.systemd.SystemdDriver;
 import org.quorate.ha.daemons.systemd.UnitStatus;
 import org.quorate.ha.lease.GuardedService;
 import org.quorate.host.HaAutostart;
@@ -30,7 +31,7 @@ import org.quorate.host.systemd.Systemctl;
 
 /** One order to contain services. It is attempted again and again, until it is verified or the watchdog resets the node. */
 final class Containment {
-    private static final Path PERMITS = Path.of("/run/quorate-ha/permits");
+    private static final Path PERMITS = Path.of(SystemdDriver.PERMITS);
     private static final Duration STOP_TIME = Duration.ofSeconds(20);
 
     private final List<GuardedService> services;

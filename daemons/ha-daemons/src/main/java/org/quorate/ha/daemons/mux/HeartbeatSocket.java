@@ -10,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,12 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.quorate.ha.lease.GuardConfig;
 import org.quorate.ha.lease.Heartbeat;
 import org.quorate.ha.lease.LeaseCodec;
 import org.quorate.ha.lease.Roster;
 import org.quorate.host.ChannelRetry;
+import org.quorate.host.Hmac;
 
 /**
  * Sends and receives heartbeats for one configuration (spec 75 §19). A thread of its own authenticates what arrives, so that a flood
@@ -45,12 +44,7 @@ final class HeartbeatSocket implements AutoCloseable {
         private final Mac mac;
 
         Seal(String key) {
-            try {
-                mac = Mac.getInstance("HmacSHA256");
-                mac.init(new SecretKeySpec(key.getBytes(UTF_8), "HmacSHA256"));
-            } catch (GeneralSecurityException everyJavaHasIt) {
-                throw new IllegalStateException(everyJavaHasIt);
-            }
+            mac = Hmac.withKey(key.getBytes(UTF_8));
         }
 
         byte[] close(int receiver, Heartbeat heartbeat) {

@@ -23,22 +23,20 @@ import org.quorate.host.systemd.Systemctl;
 
 /** Runs the resources of the type {@code systemd} on this machine. */
 public final class SystemdDriver implements ResourceDriver {
+    /** The directory of the start permits. systemd removes it whenever the manager's process ends. */
+    public static final String PERMITS = "/run/quorate-ha/permits";
+
     /** The fencing tokens outlive the manager, as the units do. */
     private static final Path TOKENS = Path.of("/run/quorate/ha/tokens");
 
     private final ManagedUnits units;
     private volatile Resources resources = new Resources(new TreeMap<>(), "");
 
-    /**
-     * Creates the driver.
-     *
-     * @param permits a directory that is emptied whenever the manager's process ends
-     */
-    public SystemdDriver(Path permits, WorkFinder work) {
+    public SystemdDriver(WorkFinder work) {
         units = new ManagedUnits(new UnitHost(
                 Systemctl.LOCAL,
                 Path.of("/"),
-                new Permits(permits, TOKENS),
+                new Permits(Path.of(PERMITS), TOKENS),
                 UnitRecords.LOCAL,
                 work,
                 System::nanoTime));

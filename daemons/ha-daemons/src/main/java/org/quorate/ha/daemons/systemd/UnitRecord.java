@@ -32,7 +32,7 @@ public record UnitRecord(
 
     /** Returns whether a member may be one that hands work over. A plain helper next to a container is not. */
     boolean mayDelegate(UnitStatus member) {
-        return confinement.level() == Confinement.Level.UNSTOPPABLE || (delegates() && member.hasStopCommand());
+        return confinement.level() == Confinement.Level.UNSTOPPABLE || (delegates() && member.hasEndingCommand());
     }
 
     /** Returns the arguments of systemctl for a start. They name the daemons, of whose failure an umbrella would say nothing. */

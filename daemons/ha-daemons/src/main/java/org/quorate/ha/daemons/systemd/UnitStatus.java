@@ -86,7 +86,7 @@ public record UnitStatus(UnitProperties properties) {
                 && !endingCommands("ExecStop").stream().allMatch(StopCommand::hasResult);
     }
 
-    boolean hasStopCommand() {
+    boolean hasEndingCommand() {
         return !lastEndingCommands().isEmpty();
     }
 
