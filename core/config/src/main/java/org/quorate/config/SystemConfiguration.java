@@ -23,8 +23,6 @@ public record SystemConfiguration(
         String moveToRootCgroup,
         boolean allowKnetHandleFallback,
         String stateDirectory) {
-    /** The default directory in which ring ids are stored. */
-    public static final String DEFAULT_STATE_DIRECTORY = ProcessConfigKeys.STATE_DIR.defaultText();
 
     private static final int HIGHEST_PRIORITY = -20;
     private static final int LOWEST_PRIORITY = 19;

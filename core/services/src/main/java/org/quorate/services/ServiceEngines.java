@@ -1,9 +1,7 @@
 package org.quorate.services;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
@@ -76,7 +74,6 @@ public final class ServiceEngines implements TotemListener {
 
     private boolean started;
     private boolean stopping;
-    private long malformedMessages;
 
     /**
      * Creates the services without loading them.
@@ -345,7 +342,6 @@ public final class ServiceEngines implements TotemListener {
     }
 
     private void onMalformed(int senderNodeId, String what, int length) {
-        malformedMessages++;
         log.log(
                 LogSubsystem.MAIN,
                 Level.WARNING,
@@ -399,19 +395,9 @@ public final class ServiceEngines implements TotemListener {
         }
     }
 
-    /** Returns the number of messages that were dropped because they were too short or inconsistent. */
-    public long malformedMessages() {
-        return malformedMessages;
-    }
-
     /** Returns whether the service is loaded, so that its clients are served and its messages are processed. */
     public boolean isLoaded(ServiceId service) {
         return loaded.containsKey(service);
-    }
-
-    /** Returns the services that are still loaded, in ascending order. */
-    public List<ServiceId> loadedServices() {
-        return new ArrayList<>(loaded.keySet());
     }
 
     /** Returns the gate that every client request has to pass. */

@@ -307,12 +307,6 @@ public final class OrderHistory implements SimulationObserver {
         }
     }
 
-    /** Returns the messages that the node's current first client has delivered so far, in order. */
-    public List<MessageId> deliveredBy(SimulatedNode node) {
-        ClientId client = seats.get(seat(node, FIRST_CLIENT));
-        return client == null ? List.of() : delivered.getOrDefault(client, List.of());
-    }
-
     /** Returns how many messages the node has accepted from its current first client. */
     public long sentBy(SimulatedNode node) {
         ClientId client = seats.get(seat(node, FIRST_CLIENT));

@@ -352,11 +352,6 @@ public final class SimulatedCluster {
         return network.sent();
     }
 
-    /** Returns the number of datagrams lost so far. */
-    public long datagramsLost() {
-        return network.lost();
-    }
-
     long recordingBytes() {
         return recordingBytes;
     }

@@ -89,10 +89,6 @@ public final class SimulatedClusterBuilder {
         return this;
     }
 
-    long recordingBytes() {
-        return recordingBytes;
-    }
-
     /** Returns the corosync.conf of all nodes that have no nodelist of their own. */
     public String corosyncConf() {
         return corosyncConf(IntStream.rangeClosed(1, nodes).boxed().toList());

@@ -36,7 +36,6 @@ final class SimulatedNetwork {
     private long captureEndNanos = -1;
     private int inFlight;
     private long sent;
-    private long lost;
 
     private record Captured(long afterNanos, int from, int to, int link, byte[] bytes) {}
 
@@ -108,11 +107,6 @@ final class SimulatedNetwork {
         return sent;
     }
 
-    /** Returns the number of datagrams lost so far, including those on cut paths. */
-    long lost() {
-        return lost;
-    }
-
     private int index(int from, int to, int link) {
         return (from * size + to) * LinkParameters.MAX_LINKS + link;
     }
@@ -137,7 +131,6 @@ final class SimulatedNetwork {
                 || (isChecksummed && isHit(faults.corruption()))
                 || isHit(faults.loss())
                 || isInBurst(path, faults)) {
-            lost++;
             return true;
         }
         launch(nowNanos, faults, from, to, link, buffer, offset, length);

@@ -48,10 +48,6 @@ final class SimulationEventQueue {
         put(hole, atNanos, scheduled++, event);
     }
 
-    boolean isEmpty() {
-        return size == 0;
-    }
-
     /** Returns the time of the next event in ns, or {@link Long#MAX_VALUE} if there is none. */
     long nextNanos() {
         return size == 0 ? Long.MAX_VALUE : times[0];

@@ -69,11 +69,6 @@ public class ByteWriter {
         size += Long.BYTES;
     }
 
-    /** Overwrites four bytes that were written earlier. */
-    public final void setU32(int at, int value) {
-        order.putInt(bytes, at, value);
-    }
-
     public final void raw(byte[] source, int offset, int length) {
         reserve(length);
         System.arraycopy(source, offset, bytes, size, length);

@@ -62,10 +62,6 @@ final class PendingWriteCallers {
                 .orElse(now);
     }
 
-    boolean isEmpty() {
-        return sent.isEmpty() && unsent.isEmpty();
-    }
-
     void answer(long number, Result result) {
         Call call = sent.remove(number);
         if (call != null) {

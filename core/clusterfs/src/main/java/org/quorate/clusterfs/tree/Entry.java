@@ -72,15 +72,6 @@ public final class Entry {
         return new Entry(inode, parent, version, writer, mtime, data.length, EntryType.FILE, name, data);
     }
 
-    /**
-     * Creates a file with a size but no data, which is the state that pmxcfs is in after a truncate() that grows an
-     * empty file (spec 60 §2.4.1).
-     */
-    static Entry fileWithoutData(
-            long inode, long parent, long version, int writer, int mtime, FileName name, int size) {
-        return new Entry(inode, parent, version, writer, mtime, size, EntryType.FILE, name, NO_DATA);
-    }
-
     /** Returns a copy with the version, writer and mtime of a new change. */
     Entry touched(long newVersion, int newWriter, int newMtime) {
         return new Entry(inode, parent, newVersion, newWriter, newMtime, size, type, name, data());

@@ -23,10 +23,6 @@ final class ByteSource {
         this.what = what;
     }
 
-    int position() {
-        return at;
-    }
-
     boolean isAtEnd() {
         return at == end;
     }
@@ -96,22 +92,5 @@ final class ByteSource {
 
     String text() throws DamagedRecordingException {
         return new String(block(), StandardCharsets.UTF_8);
-    }
-
-    /** Reads an enum value by its ordinal. */
-    <E> E oneOf(E[] values) throws DamagedRecordingException {
-        int position = integer();
-        if (position >= values.length) {
-            throw damaged(position + " is not an index into " + Arrays.toString(values));
-        }
-        return values[position];
-    }
-
-    /** Returns the next bytes as a separate source. */
-    ByteSource part(int length, String name) throws DamagedRecordingException {
-        need(length);
-        ByteSource part = new ByteSource(bytes, at, length, name);
-        at += length;
-        return part;
     }
 }

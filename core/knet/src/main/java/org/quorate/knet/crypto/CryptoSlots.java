@@ -123,10 +123,6 @@ public final class CryptoSlots {
         return sending == null ? null : sending.protection();
     }
 
-    public boolean isClearAllowed() {
-        return clearAllowed;
-    }
-
     /** Returns whether any configuration is loaded, so that decryption is attempted at all. */
     public boolean isAnyLoaded() {
         return slots[1] != null || slots[2] != null;

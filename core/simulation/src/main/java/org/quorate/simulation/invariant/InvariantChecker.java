@@ -74,16 +74,6 @@ public final class InvariantChecker implements SimulationObserver {
     }
 
     /**
-     * Returns the names of the invariants, as they appear in violations. {@code Liveness} and the clients' message
-     * order are checked separately, at the end of a run.
-     */
-    public List<String> names() {
-        return all.stream()
-                .map(invariant -> invariant.getClass().getSimpleName())
-                .toList();
-    }
-
-    /**
      * Reports the first violation of the run, if there was one.
      *
      * @throws InvariantViolation if an invariant was violated

@@ -49,11 +49,6 @@ public final class ScenarioShrinker {
         return new Result(shrinker.smallest, shrinker.failure, shrinker.runs);
     }
 
-    /** Runs a scenario and returns its failure, or {@code null} if it passes. */
-    public static @Nullable AssertionError failureOf(Scenario scenario) {
-        return failureOf(scenario, ScenarioShrinker::runPlainly);
-    }
-
     private static @Nullable AssertionError failureOf(Scenario scenario, Consumer<Scenario> runner) {
         try {
             runner.accept(scenario);

@@ -1,8 +1,6 @@
 package org.quorate.daemon.log;
 
-import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
@@ -66,16 +64,6 @@ final class LogRoutes {
     String file(LogSubsystem subsystem, Level level) {
         LogSettings of = of(subsystem);
         return of.toLogfile() && level.isShownAt(of.fileThreshold()) ? of.logfile() : null;
-    }
-
-    List<String> files() {
-        List<String> paths = new ArrayList<>();
-        for (LogSettings of : settings.values()) {
-            if (of.logfile() != null) {
-                paths.add(of.logfile());
-            }
-        }
-        return paths;
     }
 
     private LogSettings of(LogSubsystem subsystem) {

@@ -166,11 +166,6 @@ public record ClusterFacts(
                                                 .anyMatch(ping -> ping.node() == answer.id() && ping.answered() > 0)));
     }
 
-    /** Returns the host of qnetd according to the local corosync.conf, or an empty string. */
-    public String qnetdHost() {
-        return own.facts().written().text("quorum.device.net.host");
-    }
-
     /** Returns the time of collection by the local clock, in ms since the epoch. */
     public long nowMs() {
         return own.facts().takenMs();

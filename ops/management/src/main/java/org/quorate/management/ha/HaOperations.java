@@ -90,11 +90,6 @@ public final class HaOperations {
         return new DryRun(new HaOperations(inMemory, console).runWithoutSync(request, parameters), files.written());
     }
 
-    /** Asks the master to move all services off a node, or to end that. */
-    public void setMaintenance(String node, boolean isOn) throws OperationException {
-        JsonNode _ = run(isOn ? HaRequest.ENABLE_MAINTENANCE : HaRequest.DISABLE_MAINTENANCE, Map.of("node", node));
-    }
-
     /** Returns the full id of the service that the parameters name, which may be by a guest's number. */
     public String sidOf(HaRequest request, Map<String, String> parameters) throws OperationException {
         ValidatedParameters valid = request.check(parameters);

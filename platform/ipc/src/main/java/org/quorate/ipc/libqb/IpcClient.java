@@ -124,14 +124,6 @@ public final class IpcClient implements AutoCloseable {
         return new IpcClient(setup, channel, server[0], response.bufferBytes());
     }
 
-    /**
-     * Returns the descriptor that becomes readable when an event is waiting or, with shared memory, when the server has
-     * disconnected.
-     */
-    public int fd() {
-        return channel.eventDescriptor();
-    }
-
     /** Returns the negotiated size of each channel, in bytes. */
     public int bufferBytes() {
         return bufferBytes;

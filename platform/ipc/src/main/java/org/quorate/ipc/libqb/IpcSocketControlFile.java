@@ -80,10 +80,6 @@ final class IpcSocketControlFile implements AutoCloseable {
         int _ = (int) INT.getAndAdd(memory, (long) counter, difference);
     }
 
-    int get(int counter) {
-        return (int) INT.getAcquire(memory, (long) counter);
-    }
-
     void setFlowControl(int value) {
         INT.setRelease(memory, (long) FLOW_CONTROL, value);
     }

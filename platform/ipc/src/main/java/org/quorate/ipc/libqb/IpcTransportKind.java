@@ -1,6 +1,5 @@
 package org.quorate.ipc.libqb;
 
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** The transport for requests, responses and events, which the server chooses (spec 40 §1). */
@@ -26,10 +25,5 @@ public enum IpcTransportKind {
             case 1 -> SHM;
             default -> null;
         };
-    }
-
-    /** Returns the name that corosync's log lines use. */
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
     }
 }

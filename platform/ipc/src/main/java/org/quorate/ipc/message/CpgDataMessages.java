@@ -1,6 +1,5 @@
 package org.quorate.ipc.message;
 
-import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
 
 /**
@@ -158,10 +157,6 @@ public final class CpgDataMessages {
             return payload < 0 || payload > length - PAYLOAD ? -1 : payload;
         }
 
-        public static byte @Nullable [] group(byte[] buffer, int offset) {
-            return IpcFieldCodec.group(buffer, offset + GROUP);
-        }
-
         public static int nodeId(byte[] buffer, int offset) {
             return Endian.LITTLE.getInt(buffer, offset + NODE);
         }
@@ -221,10 +216,6 @@ public final class CpgDataMessages {
             }
             int payload = Endian.LITTLE.getInt(buffer, offset + LENGTH);
             return payload < 0 || payload > length - PAYLOAD ? -1 : payload;
-        }
-
-        public static byte @Nullable [] group(byte[] buffer, int offset) {
-            return IpcFieldCodec.group(buffer, offset + GROUP);
         }
 
         public static int totalLength(byte[] buffer, int offset) {

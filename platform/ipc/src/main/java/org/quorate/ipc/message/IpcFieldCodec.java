@@ -16,12 +16,7 @@ final class IpcFieldCodec {
 
     static final int NAME_TEXT_BYTES = 256;
 
-    /** The size of {@code mar_cpg_name_t}: length u32 @0, bytes @8. */
-    static final int GROUP_BYTES = 136;
-
     static final int MAX_GROUP = 128;
-    /** The size of a ring ID: node u32 @0, sequence u64 @8. */
-    static final int RING_BYTES = 16;
 
     private static final int TEXT = 8;
     private static final byte[] EMPTY = {};

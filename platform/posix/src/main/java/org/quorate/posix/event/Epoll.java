@@ -35,8 +35,6 @@ public final class Epoll implements AutoCloseable {
     public static final int HUP = 0x010;
     /** The peer has shut down its sending side. */
     public static final int RDHUP = 0x2000;
-    /** Selects edge-triggered notification. */
-    public static final int EDGE = 1 << 31;
 
     private static final MethodHandle EPOLL_CREATE1 = Libc.function("epoll_create1", JAVA_INT, JAVA_INT);
     private static final MethodHandle EPOLL_CTL =

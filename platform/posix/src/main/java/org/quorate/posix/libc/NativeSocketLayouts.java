@@ -22,7 +22,6 @@ public final class NativeSocketLayouts {
     public static final int MSG_IOVLEN = 24;
     public static final int MSG_CONTROL = 32;
     public static final int MSG_CONTROLLEN = 40;
-    public static final int MSG_FLAGS = 48;
     public static final int MSGHDR_BYTES = 56;
     public static final int MMSG_LEN = 56;
     public static final int MMSGHDR_BYTES = 64;

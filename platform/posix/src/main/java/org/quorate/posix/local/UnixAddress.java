@@ -47,10 +47,6 @@ public final class UnixAddress {
         return new UnixAddress(Arrays.copyOf(plain.path, PATH_BYTES), plain.text);
     }
 
-    boolean isAbstract() {
-        return path.length > 0 && path[0] == 0;
-    }
-
     MemorySegment sockaddr(Arena arena) {
         MemorySegment memory = arena.allocate(PATH_OFFSET + PATH_BYTES + 1, 8);
         memory.set(ValueLayout.JAVA_SHORT, 0, AF_UNIX);

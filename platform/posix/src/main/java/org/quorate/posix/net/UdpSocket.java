@@ -15,7 +15,6 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.base.IpAddress;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.descriptor.DescriptorSyscalls;
 import org.quorate.posix.libc.ErrnoCapture;
@@ -69,7 +68,6 @@ public final class UdpSocket implements AutoCloseable {
     private final int fd;
     private final UdpAddress local;
     private final List<CappedSocketBuffer> cappedBuffers;
-    private final boolean receiveOffload;
     private final Fragmentation fragmentation;
     private boolean segmentationOffload;
 
@@ -78,14 +76,12 @@ public final class UdpSocket implements AutoCloseable {
             UdpAddress local,
             Fragmentation fragmentation,
             List<CappedSocketBuffer> cappedBuffers,
-            boolean segmentationOffload,
-            boolean receiveOffload) {
+            boolean segmentationOffload) {
         this.fd = fd;
         this.local = local;
         this.fragmentation = fragmentation;
         this.cappedBuffers = List.copyOf(cappedBuffers);
         this.segmentationOffload = segmentationOffload;
-        this.receiveOffload = receiveOffload;
     }
 
     /**
@@ -140,9 +136,12 @@ public final class UdpSocket implements AutoCloseable {
             bind(fd, local);
             // Setting the default segment size to 0 changes nothing and shows whether the kernel supports the option.
             boolean segments = offload && DescriptorSyscalls.trySetOption(fd, SOL_UDP, UDP_SEGMENT, 0) == 0;
-            boolean coalesces = offload && DescriptorSyscalls.trySetOption(fd, SOL_UDP, UDP_GRO, 1) == 0;
+            if (offload) {
+                // A kernel without UDP_GRO delivers each datagram by itself.
+                int _ = DescriptorSyscalls.trySetOption(fd, SOL_UDP, UDP_GRO, 1);
+            }
             UdpAddress bound = new UdpAddress(local.ip(), boundPort(fd));
-            UdpSocket socket = new UdpSocket(fd, bound, fragmentation, capped, segments, coalesces);
+            UdpSocket socket = new UdpSocket(fd, bound, fragmentation, capped, segments);
             done = true;
             return socket;
         } finally {
@@ -219,11 +218,6 @@ public final class UdpSocket implements AutoCloseable {
         return local;
     }
 
-    /** Returns whether the address has this socket's family, so that the socket can send to it. */
-    public boolean canReach(IpAddress address) {
-        return address.isV6() == local.ip().isV6();
-    }
-
     /**
      * Sets the traffic class of the datagrams sent from now on.
      *
@@ -251,11 +245,6 @@ public final class UdpSocket implements AutoCloseable {
      */
     public boolean segmentationOffload() {
         return segmentationOffload;
-    }
-
-    /** Returns whether the kernel delivers runs of datagrams in one piece (UDP_GRO). */
-    public boolean receiveOffload() {
-        return receiveOffload;
     }
 
     /**

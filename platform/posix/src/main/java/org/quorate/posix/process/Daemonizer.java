@@ -3,11 +3,8 @@ package org.quorate.posix.process;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
-import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.invoke.MethodHandle;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.descriptor.DescriptorSyscalls;
 import org.quorate.posix.libc.ErrnoCapture;
@@ -98,15 +95,5 @@ public final class Daemonizer {
         if (result < 0) {
             throw new PosixException("dup2 of descriptor " + fd + " onto " + onto, state.errno());
         }
-    }
-
-    /**
-     * Sets the name that ps and top show instead of {@code java}. prctl(PR_SET_NAME) would rename only the calling
-     * thread.
-     *
-     * @param name the name, of which the kernel keeps 15 bytes
-     */
-    public static void nameProcess(String name) throws IOException {
-        Files.writeString(Path.of("/proc/self/comm"), name);
     }
 }

@@ -72,13 +72,9 @@ class ProcessSettingsTest {
     }
 
     @Test
-    void theMaskAndTheNameAreTheProcesss() throws Exception {
+    void settingTheMaskReturnsThePreviousOne() {
         int before = Daemonizer.umask(077);
         assertThat(Daemonizer.umask(before)).isEqualTo(077);
-        String name = Files.readString(Path.of("/proc/self/comm")).strip();
-        Daemonizer.nameProcess("quorate-test");
-        assertThat(Path.of("/proc/self/comm")).hasContent("quorate-test\n");
-        Daemonizer.nameProcess(name);
     }
 
     private static void skip(String reason) {
