@@ -47,14 +47,34 @@ class WordingTest {
             new Rule("(java|the) virtual machine\\b", "JVM"),
             new Rule("archive of loaded classes", "AOT cache"),
             new Rule("(the|its|cluster's) authority's (key|certificate)", "CA"),
-            new Rule("has the turn\\b", "holds the lock"));
+            new Rule("has the turn\\b", "holds the lock"),
+            new Rule("letGo|(lets?|letting) go\\b", "release"),
+            new Rule("(?-i:Pace)\\b", "RoundScheduler"),
+            new Rule("custody\\b", "run state"),
+            new Rule("testimon(y|ies)\\b", "observation"),
+            new Rule("(an|the|this|no|by) invitation\\b", "join token"));
+
+    /** The specification of Proxmox's HA manager uses Proxmox's terms. */
+    private static final Path PROXMOX_HA = Path.of("docs/internals/protocol/75-ha.md");
+
+    private static final List<Rule> PROXMOX_HA_TERMS = List.of(
+            new Rule(
+                    "(frozen|thawed) (service|guest)s?\\b|(service|guest)s? (is|are|stays?) (frozen|thawed)\\b"
+                            + "|(freezes?|thaws?) (a|the|its) (service|guest)s?\\b",
+                    "paused or resumed, or unmanaged for the state freeze"),
+            // One of Proxmox's log lines ends with "multiplexer closed".
+            new Rule("multiplexers?\\b(?! closed)", "the guard"));
 
     @Test
     void theManualAndTheMessagesUseTheTermsOfTheField() throws IOException {
         List<Path> files = checkedFiles();
         List<String> findings = new ArrayList<>();
         for (Path file : files) {
-            findings(Files.readString(ROOT.resolve(file))).forEach(finding -> findings.add(file + ":" + finding));
+            String text = Files.readString(ROOT.resolve(file));
+            findings(RULES, text).forEach(finding -> findings.add(file + ":" + finding));
+            if (!file.equals(PROXMOX_HA)) {
+                findings(PROXMOX_HA_TERMS, text).forEach(finding -> findings.add(file + ":" + finding));
+            }
         }
         assertThat(files)
                 .contains(Path.of("README.md"), Path.of("docs/glossary.md"))
@@ -65,14 +85,14 @@ class WordingTest {
 
     @Test
     void aPhraseIsFoundAcrossLinesAndLiteralsButNotInsideAnotherWord() {
-        assertThat(findings("/**\n * Opens the data\n * base. */ log(\"the ring stood \"\n + \"still\");"))
+        assertThat(findings(RULES, "/**\n * Opens the data\n * base. */ log(\"the ring stood \"\n + \"still\");"))
                 .containsExactly("2: write \"database\"", "3: write \"stall\"");
-        assertThat(findings("We recommend that the original bytes of the database are kept forever."))
+        assertThat(findings(RULES, "We recommend that the original bytes of the database are kept forever."))
                 .isEmpty();
     }
 
-    private static List<String> findings(String text) {
-        return RULES.stream()
+    private static List<String> findings(List<Rule> rules, String text) {
+        return rules.stream()
                 .flatMap(rule -> rule.avoided
                         .matcher(text)
                         .results()
