@@ -1,6 +1,6 @@
 /*
  * The commit protocol of pmxcfs (spec 60 §4.9 and §4.10), as ChangeCommitter, CommitAckTable and CommitLogRecovery implement it, for three
- * nodes. docs/operating/guarantees.md has the argument. Each BREAK_ switch removes one rule, and each SHOW_ switch forbids something that
+ * nodes. docs/internals/filesystem-guarantees.md#why-a-committed-change-survives has the argument. Each BREAK_ switch removes one rule, and each SHOW_ switch forbids something that
  * the protocol must be able to do. Both must lead to a counterexample.
  *
  * The model allows more than the code does, which keeps it small:

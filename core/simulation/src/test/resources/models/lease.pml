@@ -1,5 +1,5 @@
 /*
- * Points 1 to 5 of the argument in docs/operating/ha-leases.md, for three nodes: the holder of a service, the master's node, and a
+ * Points 1 to 5 of the argument in docs/internals/ha-leases.md, for three nodes: the holder of a service, the master's node, and a
  * peer. The holder and either of the others are a blocking set, and the two others are a majority.
  *
  * Time passes in ticks, and any number of steps happens between two ticks. No step is ever forced but the watchdog's, so every process

@@ -1,5 +1,5 @@
 /*
- * Point 6 of the argument in docs/operating/ha-leases.md, as the class MasterTerm implements it. Three nodes claim the term twice each,
+ * Point 6 of the argument in docs/internals/ha-leases.md, as the class MasterTerm implements it. Three nodes claim the term twice each,
  * at any time, and write manager_status any number of times. Each step is one call of the file system, which orders all of them.
  * Each BREAK_ switch removes one rule, and must lead to a counterexample.
  */

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Excludes the node's own classes from HotSpot's optimizing compiler (C2), as {@code packaging/jvm/compiler.json} does
  * for the daemon. After each change in load, C2 would occupy a CPU for minutes and delay the token
- * (docs/operating/speed.md). The application's classes are not affected.
+ * (docs/internals/ring-optimizations.md). The application's classes are not affected.
  */
 final class JitCompilerDirective {
     /** The system property that leaves the JVM's compiler settings unchanged if it is {@code true}. */

@@ -5,7 +5,7 @@ import org.quorate.config.key.TotemKeys;
 
 /**
  * The settings that let a knet node react to failures before corosync's timeouts would expire
- * (docs/operating/failures.md).
+ * (docs/internals/failure-detection.md).
  *
  * @param fastRecovery whether the node recovers from lost tokens, lost packets and dead links as soon as it detects
  *     them

@@ -6,7 +6,7 @@ import org.quorate.totem.Totem;
 
 /**
  * Publishes a new exit notice to the host whenever the ring, the links or the key have changed
- * (docs/operating/failures.md#daemon-crash).
+ * (docs/internals/failure-detection.md#daemon-crash).
  */
 final class ExitNoticeRefresher {
     private final KnetNetwork network;

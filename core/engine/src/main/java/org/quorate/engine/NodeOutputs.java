@@ -51,7 +51,7 @@ public interface NodeOutputs extends DatagramSender {
 
     /**
      * Sets the datagrams that the host sends, in this order, if this process exits from now on
-     * (docs/operating/failures.md#daemon-crash). They replace all earlier ones, and an empty list means that nothing is
+     * (docs/internals/failure-detection.md#daemon-crash). They replace all earlier ones, and an empty list means that nothing is
      * sent. They must never be sent while the process is alive. If they are not sent, the other nodes detect the exit
      * by their timeouts.
      */

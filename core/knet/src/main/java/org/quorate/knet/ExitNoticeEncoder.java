@@ -11,7 +11,7 @@ import org.quorate.knet.packet.DataPacket;
 import org.quorate.knet.packet.PingPacket;
 
 /**
- * Packs the exit notice into datagrams ahead of time (docs/operating/failures.md#daemon-crash). The sequence number that the
+ * Packs the exit notice into datagrams ahead of time (docs/internals/failure-detection.md#daemon-crash). The sequence number that the
  * process will have reached when it dies is unknown. A ping with number 0 is therefore sent first, as after a restart,
  * which clears the receiver's duplicate window (spec 10 §6.4). The window then drops the repeats of the notice.
  */

@@ -10,7 +10,7 @@ import org.quorate.base.time.Timers;
 import org.quorate.config.FailureDetectionSettings;
 
 /**
- * Sends pings in addition to those of the heartbeat (docs/operating/failures.md). A ping that is not answered in time
+ * Sends pings in addition to those of the heartbeat (docs/internals/failure-detection.md). A ping that is not answered in time
  * is repeated, so that a link goes down only if it is really silent, and not because two pongs were lost. A link that
  * stays silent while another link to the same host answers is bypassed long before it goes down. Peers see ordinary
  * pings and answer them as usual.

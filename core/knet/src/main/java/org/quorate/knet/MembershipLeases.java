@@ -9,7 +9,7 @@ import org.quorate.knet.packet.PingPacket;
 /**
  * Tracks the leases of {@code totem.silence_timeout}, which travel in pings and pongs. A lease is one member's
  * guarantee to another that it will not put a ring without the holder into service before the lease expires. This class
- * keeps the times; the quorum service acts on them. docs/operating/failures.md has the safety argument.
+ * keeps the times; the quorum service acts on them. docs/internals/failure-detection.md has the safety argument.
  *
  * <p>All times are in ns on the node's monotonic clock. Node ids that are not configured are ignored.
  */

@@ -201,7 +201,7 @@ final class PathMtuDiscovery {
 
     /**
      * Returns the time between two searches on a link. A few lost probes look like a path with a tiny MTU, and such a
-     * link gets no data. It therefore does not wait a whole interval for its next search (docs/operating/differences.md
+     * link gets no data. It therefore does not wait a whole interval for its next search (docs/reference/differences.md
      * 24). If the MTU really is that small, the retries back off exponentially.
      */
     private long pauseNanos(Link link) {

@@ -3,7 +3,7 @@ package org.quorate.knet;
 import org.quorate.base.time.Timers;
 
 /**
- * Decides whether a host has stopped receiving this node's packets (docs/operating/failures.md#links). corosync would
+ * Decides whether a host has stopped receiving this node's packets (docs/internals/failure-detection.md#links). corosync would
  * have taken the host's links down by then. Here they stay up for longer, because pings are repeated, and because a
  * link that has just come up has up to ten times the timeout. Without this check, a node that cannot send would keep
  * receiving joins, wait in vain for a commit token, and report its old quorum for one more token timeout.

@@ -79,7 +79,7 @@ public final class ServiceEngines implements TotemListener {
      * Creates the services without loading them.
      *
      * @param allowUnsafeQuorum whether to accept, as corosync does, quorum configurations that allow split brain
-     *     (docs/operating/differences.md 1)
+     *     (docs/reference/differences.md 1)
      */
     public ServiceEngines(
             int localNodeId,

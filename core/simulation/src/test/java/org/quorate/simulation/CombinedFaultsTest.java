@@ -19,7 +19,7 @@ import org.quorate.simulation.QuorumReportRecorder.Verdict;
 import org.quorate.simulation.SimulatedCluster.PathSelection;
 import org.quorate.simulation.invariant.Liveness;
 
-/** The guarantees of docs/operating/failures.md where an exit notice or a lease meets a second fault or a quorum option. */
+/** The guarantees of docs/internals/failure-detection.md where an exit notice or a lease meets a second fault or a quorum option. */
 class CombinedFaultsTest {
     private static final long MS = 1_000_000;
     private static final String LEASE = "silence_timeout: 1200";

@@ -12,7 +12,7 @@ import org.quorate.base.StatusCode;
 import org.quorate.simulation.invariant.InvariantChecker;
 import org.quorate.simulation.invariant.Liveness;
 
-/** A node that is cut off delivers no more of its own messages to itself than corosync does: one token visit's worth (docs/operating/speed.md). */
+/** A node that is cut off delivers no more of its own messages to itself than corosync does: one token visit's worth (docs/internals/ring-optimizations.md). */
 class CutOffSenderTest {
     private static final int MAX_MESSAGES = 17;
     private static final long REACTION_NANOS = 50_000;

@@ -18,7 +18,7 @@ import org.quorate.simulation.invariant.InvariantChecker;
 import org.quorate.simulation.invariant.Liveness;
 
 /**
- * Tests what counts as proof of a crash and what does not (docs/operating/failures.md#daemon-crash), with default timeouts
+ * Tests what counts as proof of a crash and what does not (docs/internals/failure-detection.md#daemon-crash), with default timeouts
  * and in virtual time.
  */
 class ExitNoticeTest {

@@ -17,7 +17,7 @@ import org.quorate.simulation.SimulatedCluster.PathSelection;
 import org.quorate.simulation.invariant.InvariantChecker;
 import org.quorate.simulation.invariant.Liveness;
 
-/** Tests the guarantees of docs/operating/failures.md, with default timeouts and in virtual time. */
+/** Tests the guarantees of docs/internals/failure-detection.md, with default timeouts and in virtual time. */
 class FailureTest {
     private static final long MS = 1_000_000;
     private static final int TIMES = 20;

@@ -14,7 +14,7 @@ import org.quorate.simulation.QuorumReportRecorder.Verdict;
 import org.quorate.simulation.SimulatedCluster.PathSelection;
 
 /**
- * Tests what docs/operating/failures.md#links says about paths that lose most of their packets, for both safety and
+ * Tests what docs/internals/failure-detection.md#links says about paths that lose most of their packets, for both safety and
  * availability.
  */
 class HeavyLossTest {

@@ -14,7 +14,7 @@ import org.quorate.base.StatusCode;
 import org.quorate.simulation.invariant.InvariantChecker;
 import org.quorate.simulation.invariant.Liveness;
 
-/** The token waits briefly for the file system, and that weakens no guarantee (docs/operating/speed.md). */
+/** The token waits briefly for the file system, and that weakens no guarantee (docs/internals/ring-optimizations.md). */
 class PmxcfsTokenDelayTest {
     private static final byte[] CHANGE = {0, 0};
     private static final byte[] ACK = {0x02, 0x51};

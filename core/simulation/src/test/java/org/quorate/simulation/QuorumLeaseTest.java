@@ -19,7 +19,7 @@ import org.quorate.simulation.invariant.InvariantChecker;
 import org.quorate.simulation.invariant.Liveness;
 
 /**
- * Tests one-way faults and {@code silence_timeout} (docs/operating/failures.md). In every test, the invariants check
+ * Tests one-way faults and {@code silence_timeout} (docs/internals/failure-detection.md). In every test, the invariants check
  * that there is no split brain.
  */
 class QuorumLeaseTest {

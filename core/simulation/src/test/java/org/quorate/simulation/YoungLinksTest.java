@@ -12,7 +12,7 @@ import org.quorate.simulation.invariant.Liveness;
 /**
  * With {@code fast_recovery: no}, a link has a longer timeout for some seconds after it was down. A node that cannot send then
  * still receives the others' joins, and waits for a commit token. It must do that only once
- * (docs/operating/failures.md#one-way-failures-and-split-brain).
+ * (docs/internals/failure-detection.md#one-way-failures-and-split-brain).
  */
 class YoungLinksTest {
     @ParameterizedTest(name = "token {0} ms, node {1} cannot send")

@@ -7,7 +7,7 @@ import org.quorate.totem.wire.CommitToken;
 import org.quorate.totem.wire.MembJoin;
 
 /**
- * Writes this node's exit notice and checks those of others (docs/operating/failures.md#daemon-crash). An exit notice is a leave message that a node's
+ * Writes this node's exit notice and checks those of others (docs/internals/failure-detection.md#daemon-crash). An exit notice is a leave message that a node's
  * machine sends after the process has exited. It names the incarnation and its last ring, so that a late or replayed notice cannot evict a
  * later process of the same node.
  */

@@ -1,6 +1,6 @@
 package org.quorate.totem;
 
-/** The operations that a transport must provide for adaptive loss recovery (docs/operating/failures.md). */
+/** The operations that a transport must provide for adaptive loss recovery (docs/internals/failure-detection.md). */
 public interface FastLossRecovery {
     /**
      * Resends the last {@link TotemTransport#unicast} in such a way that a member that already has it does not see it

@@ -4,7 +4,7 @@ import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 
 /**
- * Resends the token if it has not come back within twice the usual rotation time (docs/operating/failures.md). It is
+ * Resends the token if it has not come back within twice the usual rotation time (docs/internals/failure-detection.md). It is
  * unknown where the token was lost, so every member resends its own. The ring's regular timers keep running alongside,
  * and only they decide that a token is lost for good.
  */

@@ -8,7 +8,7 @@ import org.quorate.totem.queue.SortQueue;
 import org.quorate.totem.wire.OrfToken;
 
 /**
- * Lets several small packets share one slot of the flow control window (docs/operating/speed.md). Under loss, packets
+ * Lets several small packets share one slot of the flow control window (docs/internals/ring-optimizations.md). Under loss, packets
  * shrink to one datagram, and a window that counted each of them would carry only 1/46 of its usual bytes. A rotation
  * never carries more bytes than a window of full packets, and the token never counts more.
  */

@@ -8,7 +8,7 @@ import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 
 /**
- * Ends the ring of a minority whose packets hardly reach the other nodes (docs/operating/failures.md#links). From the
+ * Ends the ring of a minority whose packets hardly reach the other nodes (docs/internals/failure-detection.md#links). From the
  * minority's point of view, those nodes are "deaf".
  *
  * <p>Repeated pings keep the links to the deaf nodes up, so the minority receives their joins and waits for a commit

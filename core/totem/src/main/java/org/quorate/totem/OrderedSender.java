@@ -18,7 +18,7 @@ public interface OrderedSender {
 
     /**
      * Keeps the messages queued so far away from a lingering token: they are sent only when the token arrives, and that visit passes
-     * it on at once. Call it after {@link #send} for a client that treats delivery as an acknowledgement (docs/operating/speed.md).
+     * it on at once. Call it after {@link #send} for a client that treats delivery as an acknowledgement (docs/internals/ring-optimizations.md).
      */
     default void excludeFromLinger() {}
 

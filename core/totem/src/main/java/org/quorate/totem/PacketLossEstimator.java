@@ -3,7 +3,7 @@ package org.quorate.totem;
 import org.quorate.totem.wire.McastMessage;
 
 /**
- * Estimates the ring's packet loss and derives the packet size from it (docs/operating/failures.md). A packet is
+ * Estimates the ring's packet loss and derives the packet size from it (docs/internals/failure-detection.md). A packet is
  * retransmitted as a whole if one of its datagrams is missing at any member: at 5 % loss, only one 64 KiB packet in
  * eleven arrives. Each member chooses the size of its own packets.
  */

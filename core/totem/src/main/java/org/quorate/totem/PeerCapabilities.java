@@ -6,7 +6,7 @@ import org.quorate.totem.wire.MembJoin;
 
 /**
  * Detects whether all members are Quorate nodes that use adaptive loss recovery. Such nodes mark their joins in a byte
- * that corosync sends as 0 and never reads (docs/operating/speed.md). Only performance depends on this, so a missed or
+ * that corosync sends as 0 and never reads (docs/internals/ring-optimizations.md). Only performance depends on this, so a missed or
  * forged mark does no harm.
  */
 final class PeerCapabilities {

@@ -1,7 +1,7 @@
 package org.quorate.totem;
 
 /**
- * A step of the cluster file system's commit protocol on this node, used to time the token (docs/operating/speed.md).
+ * A step of the cluster file system's commit protocol on this node, used to time the token (docs/internals/ring-optimizations.md).
  */
 public enum PmxcfsCommitStep {
     /** The message that was queued last is a change. */

@@ -7,7 +7,7 @@ import org.quorate.base.wire.Endian;
 import org.quorate.totem.wire.OrfToken;
 
 /**
- * Delays an arriving token briefly for the local file system (docs/operating/speed.md). The file system's
+ * Delays an arriving token briefly for the local file system (docs/internals/ring-optimizations.md). The file system's
  * acknowledgement of a change, and the change that follows a commit, usually arrive just after the token has left, and
  * would each have to wait for a rotation.
  *

@@ -44,7 +44,7 @@ final class RingState {
     /**
      * Whether the current GATHER or COMMIT was caused only by exit notices. It then has no timeout of its own: the
      * token timeout of the installed ring keeps running, and anything that would have made that ring gather undoes it
-     * (docs/operating/failures.md#daemon-crash).
+     * (docs/internals/failure-detection.md#daemon-crash).
      */
     boolean isTentative;
 

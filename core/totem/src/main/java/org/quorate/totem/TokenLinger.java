@@ -7,7 +7,7 @@ import org.quorate.base.time.Timers;
 import org.quorate.totem.wire.OrfToken;
 
 /**
- * Decides when a node keeps the token to wait for more messages (docs/operating/speed.md). A client that sends each
+ * Decides when a node keeps the token to wait for more messages (docs/internals/ring-optimizations.md). A client that sends each
  * message only after the previous one is delivered would otherwise wait one rotation per message, even if no other node
  * has anything to send. This is off by default, because a node that is partitioned while it lingers delivers a whole
  * chain of such messages to itself.

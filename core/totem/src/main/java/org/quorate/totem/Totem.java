@@ -191,7 +191,7 @@ public final class Totem implements OrderedSender {
     // ------------------------------------------------------------- life cycle
 
     /**
-     * Makes this node take part in exit notices (docs/operating/failures.md#daemon-crash). Call it before {@link #start}.
+     * Makes this node take part in exit notices (docs/internals/failure-detection.md#daemon-crash). Call it before {@link #start}.
      *
      * @param incarnation a random number, not 0, that no other process of this node has had
      */

@@ -14,7 +14,7 @@ import org.quorate.totem.wire.MessageType;
 import org.quorate.totem.wire.OrfToken;
 import org.quorate.totem.wire.TotemHeader;
 
-/** Tests the optimizations that apply only in a ring made up entirely of Quorate nodes (docs/operating/speed.md). */
+/** Tests the optimizations that apply only in a ring made up entirely of Quorate nodes (docs/internals/ring-optimizations.md). */
 class PeerCapabilitiesTest {
     private static final int MAX_MESSAGES = 17;
 

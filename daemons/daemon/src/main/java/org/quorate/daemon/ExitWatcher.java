@@ -23,7 +23,7 @@ import org.quorate.runtime.net.LinkSockets;
 
 /**
  * Keeps the exit notice in a file, and starts the process that sends it when this one has exited
- * (docs/operating/failures.md#daemon-crash).
+ * (docs/internals/failure-detection.md#daemon-crash).
  *
  * <p>The file is next to the pid file and has mode 0600, because anyone who can read it can evict this node. It has a
  * line for each datagram: the local socket address, the peer's address and the datagram, each in hexadecimal. Each

@@ -1,4 +1,4 @@
-# Sends the exit notice of a daemon that has exited (docs/operating/failures.md#daemon-crash). ExitWatcher.java describes the file.
+# Sends the exit notice of a daemon that has exited (docs/internals/failure-detection.md#daemon-crash). ExitWatcher.java describes the file.
 #
 #   exit-watcher.pl wait FILE    waits for the daemon's exit; the daemon starts this itself
 #   exit-watcher.pl now FILE     does nothing if the daemon is still running; for ExecStopPost= of systemd

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the exit notice of docs/operating/failures.md with real processes. Node 3 is the one that exits. The token
+ * Tests the exit notice of docs/internals/failure-detection.md with real processes. Node 3 is the one that exits. The token
  * timeout is longer than any wait here, so only its notice can cause a ring without node 3.
  */
 class ExitNoticeTest extends InteropTest {

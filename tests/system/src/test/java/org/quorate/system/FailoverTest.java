@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the guarantees of docs/operating/failures.md with a real kernel, also in rings with corosync. The token timeout
+ * Tests the guarantees of docs/internals/failure-detection.md with a real kernel, also in rings with corosync. The token timeout
  * is longer than any wait here, so nothing that happens in time can be due to that timeout.
  */
 class FailoverTest extends InteropTest {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Node 4 starts with a corosync.conf that gives it a vote, while the others still run with one that does not. Then nodes 1 and 4 are
- * partitioned from the majority (docs/operating/differences.md 43).
+ * partitioned from the majority (docs/reference/differences.md 43).
  */
 class MixedConfigVersionsRingTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(60);

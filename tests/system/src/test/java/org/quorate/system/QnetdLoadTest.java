@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * One qnetd serves 1000 clusters, and all of them reconnect after it is killed. The test prints the figures of
- * docs/operating/qdevice.md.
+ * tests/bench/README.md.
  */
 @Tag("soak")
 class QnetdLoadTest extends InteropTest {

@@ -29,7 +29,7 @@ public record RingTimeouts(long token, long consensus) {
                 cmap.apply(CONSENSUS_KEY).orElse(UNKNOWN.consensus));
     }
 
-    /** Returns for how many seconds the loss of a node may hold up writes (docs/operating/guarantees.md, "The call timeout"). */
+    /** Returns for how many seconds the loss of a node may hold up writes (docs/internals/filesystem-guarantees.md#the-call-timeout, "The call timeout"). */
     public long recoverySeconds(QdeviceTimeouts device) {
         // The eviction takes token + consensus. The second token timeout is a margin that grows with the cluster,
         // as the hold of an idle token and the exchange do.

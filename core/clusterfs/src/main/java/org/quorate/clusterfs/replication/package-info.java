@@ -13,9 +13,9 @@
  * <ul>
  *   <li>A member sends no message of its own between a membership change and the end of the exchange, so that no two
  *       members order the message differently. Trees are verified when the exchange has ended
- *       (docs/operating/differences.md 16).
+ *       (docs/reference/differences.md 16).
  *   <li>A caller is answered within a bounded time, and a log line names the member that kept it waiting
- *       (docs/operating/differences.md 14).
+ *       (docs/reference/differences.md 14).
  *   <li>Optionally, writes are sent and acknowledged only while the members would be quorate by themselves
  *       ({@link org.quorate.clusterfs.replication.WriteQuorum#holdsWith}).
  *   <li>A held-back message is not resent if a member that has left may have applied it.

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * 60 §4.7).
  *
  * <p>It handles locally the requests that would harm a pmxcfs node: a rename onto itself, an impossible rename over an
- * empty directory, and growing an empty file by truncate (docs/operating/differences.md 15). Its view may be out of
+ * empty directory, and growing an empty file by truncate (docs/reference/differences.md 15). Its view may be out of
  * date by the time the group delivers the message, but every node still arrives at the same tree.
  */
 public final class WriteAdmission {

@@ -96,7 +96,7 @@ class GroupReplicatorTest {
         assertEqual(group);
     }
 
-    /** With pmxcfs, writers on all nodes wait forever in this case (docs/operating/differences.md 14). */
+    /** With pmxcfs, writers on all nodes wait forever in this case (docs/reference/differences.md 14). */
     @Test
     void aSilentMemberDoesNotHoldCallersForEver() throws Exception {
         SimulatedCpgGroup group = new SimulatedCpgGroup(3, 1, ReplicationSettings.DEFAULT);
@@ -561,7 +561,7 @@ class GroupReplicatorTest {
         return new PmxcfsMessage.Exchange(type, PmxcfsGroup.DCDB.protocolVersion(), 3000, epoch, body).encode();
     }
 
-    /** With pmxcfs, callers hang and cannot be killed in this case (docs/operating/differences.md 14). */
+    /** With pmxcfs, callers hang and cannot be killed in this case (docs/reference/differences.md 14). */
     @Test
     void aNewerProtocolEndsTheServiceWithAnAnswerForEveryCaller() throws Exception {
         SimulatedCpgGroup group = new SimulatedCpgGroup(3, 1, ReplicationSettings.DEFAULT);
@@ -596,7 +596,7 @@ class GroupReplicatorTest {
 
     /**
      * After each exchange the whole trees are compared, and a member that differs takes the leader's
-     * (docs/operating/differences.md 16).
+     * (docs/reference/differences.md 16).
      */
     @Test
     void treesAreVerifiedWhenAnExchangeEnds() throws Exception {
@@ -604,7 +604,7 @@ class GroupReplicatorTest {
         assertThat(group.node(3).lines.getLast()).isEqualTo("notice: data verification successful");
     }
 
-    /** The member rejoins without a pause (docs/operating/differences.md 16). */
+    /** The member rejoins without a pause (docs/reference/differences.md 16). */
     @Test
     void whoDiffersIsMadeEqualAtOnce() throws Exception {
         ReplicationSettings often = new ReplicationSettings(4, true, 5, 30);
@@ -678,7 +678,7 @@ class GroupReplicatorTest {
 
     /**
      * If a ring delivers only messages that all its members have, acknowledged writes survive. These nodes have no
-     * commit log, so the one exception of pmxcfs applies (docs/operating/guarantees.md#mixed-clusters).
+     * commit log, so the one exception of pmxcfs applies (docs/internals/filesystem-guarantees.md#mixed-clusters).
      */
     @Property(tries = 500)
     void nothingAcknowledgedIsLost(@ForAll long seed) throws Exception {

@@ -16,7 +16,7 @@ import org.quorate.knet.crypto.PacketProtection;
 
 /**
  * Keeps a node's inputs in a bounded amount of memory. They show what the node did, and can be replayed as long as they
- * still include its start. Datagrams are stored decrypted, and keys are never stored (docs/operating/recording.md). The
+ * still include its start. Datagrams are stored decrypted, and keys are never stored (docs/reference/recording.md). The
  * recorder is confined to the node's thread.
  */
 public final class FlightRecorder implements InputRecorder {

@@ -56,7 +56,7 @@ public final class Recording {
 
     /**
      * Returns whether the recording contains application payloads. If not, they are replaced by zeros
-     * (docs/operating/recording.md).
+     * (docs/reference/recording.md).
      */
     public boolean hasPayloads() {
         return payloads;

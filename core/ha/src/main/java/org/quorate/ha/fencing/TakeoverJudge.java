@@ -22,7 +22,7 @@ import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 
 /**
- * Decides whether the services of a node in the state {@code fence} are proven not to run. docs/operating/ha-fencing.md has the argument.
+ * Decides whether the services of a node in the state {@code fence} are proven not to run. docs/internals/ha-fencing.md has the argument.
  * One master has one judge.
  */
 public final class TakeoverJudge {

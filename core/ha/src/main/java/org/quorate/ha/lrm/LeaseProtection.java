@@ -11,7 +11,7 @@ import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.ManagerStatus;
 
-/** Keeps the promise {@code leased}: the guard protects every service that may run here. docs/operating/ha-leases.md has the argument. */
+/** Keeps the promise {@code leased}: the guard protects every service that may run here. docs/internals/ha-leases.md has the argument. */
 final class LeaseProtection {
     private final HaEnvironment env;
     private final PartitionAuthority authority;

@@ -11,7 +11,7 @@ import org.quorate.ha.status.GuardState;
 
 /**
  * Keeps the promise {@code armed}: the node is reset within {@link HaTimes#RESET_BOUND} of the last renewal of its agent lock before a
- * fence request. docs/operating/ha-fencing.md has the argument.
+ * fence request. docs/internals/ha-fencing.md has the argument.
  */
 final class LockProtection {
     /** A renewal that took longer is repeated, because Proxmox's watchdog-mux counts from the update and not from the renewal. */

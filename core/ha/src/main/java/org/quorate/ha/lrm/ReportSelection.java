@@ -11,7 +11,7 @@ import org.quorate.ha.status.ManagerStatus;
 
 /**
  * Decides which lrm_status files an LRM need not read. In a calm cluster they tell it nothing new: the heartbeats carry the versions, and
- * the master, which reads all reports, is replaceable only while every node has a guard. docs/operating/ha-leases.md has the argument.
+ * the master, which reads all reports, is replaceable only while every node has a guard. docs/internals/ha-leases.md has the argument.
  */
 final class ReportSelection {
     /** A master that works writes a new version within this time. */

@@ -8,7 +8,7 @@ import org.quorate.qdevice.wire.QnetdVote;
 
 /**
  * Tracks one qnetd's vote for this node, and decides when it may be cast. qnetd gives the vote to one partition at a
- * time, but cannot revoke it from a node that it cannot reach. Two rules close that gap (docs/operating/differences.md
+ * time, but cannot revoke it from a node that it cannot reach. Two rules close that gap (docs/reference/differences.md
  * 30):
  *
  * <ul>

@@ -12,7 +12,7 @@ import org.quorate.qdevice.wire.TieBreaker;
 
 /**
  * The base of the algorithms that answer each client individually and never revoke a vote. With corosync-qnetd, two
- * partitions can therefore have the vote. Here the partition that has the vote keeps it (docs/operating/differences.md
+ * partitions can therefore have the vote. Here the partition that has the vote keeps it (docs/reference/differences.md
  * 31).
  */
 abstract class PerClientVoteAlgorithm extends QnetdVoteAlgorithm {

@@ -2,7 +2,7 @@ package org.quorate.services.framework;
 
 /**
  * Gives access to the leases that the members of a ring grant each other under {@code totem.silence_timeout}, and to
- * the two membership changes that follow from them (docs/operating/failures.md). Times are in ns on the node's clock.
+ * the two membership changes that follow from them (docs/internals/failure-detection.md). Times are in ns on the node's clock.
  * The default methods describe a transport without leases.
  */
 public interface MemberLeases {

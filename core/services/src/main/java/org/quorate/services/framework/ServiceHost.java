@@ -52,7 +52,7 @@ public interface ServiceHost {
 
     /**
      * Rereads this node's corosync.conf at this point in the message order, and applies it either completely or not at
-     * all (spec 30 §6.2 steps 2 and 4 to 7, docs/operating/differences.md 10). The caller maintains
+     * all (spec 30 §6.2 steps 2 and 4 to 7, docs/reference/differences.md 10). The caller maintains
      * {@code config.reload_in_progress}, {@code config.totemconfig_reload_in_progress} and
      * {@code config.reload_status}.
      *

@@ -8,7 +8,7 @@ import org.quorate.services.framework.ServiceMessageSender;
 import org.quorate.services.framework.SyncPrecondition;
 
 /**
- * Implements the grantor's side of the quorum lease (docs/operating/failures.md): a new ring is not synchronised while
+ * Implements the grantor's side of the quorum lease (docs/internals/failure-detection.md): a new ring is not synchronised while
  * a node outside it may still hold a lease from this node. This applies however the ring was formed, so safety does not
  * depend on whose failed list was accepted.
  */

@@ -280,7 +280,7 @@ final class QuorumConfigurationReader {
     }
 
     /**
-     * Checks for combinations that allow split brain (docs/operating/differences.md 1). They are refused at startup; at
+     * Checks for combinations that allow split brain (docs/reference/differences.md 1). They are refused at startup; at
      * run time, two_node is not applied.
      *
      * @return why the service must not start, or {@code null}

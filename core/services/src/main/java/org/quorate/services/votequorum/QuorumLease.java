@@ -11,7 +11,7 @@ import org.quorate.services.framework.NodeIdArrays;
 import org.quorate.services.framework.ServiceMessageSender;
 
 /**
- * Implements the holder's side of the quorum lease (docs/operating/failures.md): a node gives up quorum as soon as the
+ * Implements the holder's side of the quorum lease (docs/internals/failure-detection.md): a node gives up quorum as soon as the
  * nodes from which it holds no lease could form a majority without it. It then leaves its ring. Clients rely on all
  * members of a ring having the same quorum state at each message, so a node must not lose quorum alone and stay.
  */

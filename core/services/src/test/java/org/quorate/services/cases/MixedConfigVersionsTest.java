@@ -21,7 +21,7 @@ import org.quorate.services.votequorum.VotequorumInfo;
 
 /**
  * Nodes run with versions of corosync.conf that differ in their votes. No partition causes a split brain
- * (docs/operating/differences.md 43).
+ * (docs/reference/differences.md 43).
  */
 class MixedConfigVersionsTest {
     /** One version of corosync.conf. Every node but the last has one vote. */

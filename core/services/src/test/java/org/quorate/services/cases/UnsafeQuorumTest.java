@@ -14,7 +14,7 @@ import org.quorate.services.virtual.VirtualCluster;
 
 /**
  * Checks that configurations that allow split brain are refused, unless they are explicitly allowed
- * (docs/operating/differences.md 1).
+ * (docs/reference/differences.md 1).
  */
 class UnsafeQuorumTest {
     private static ServiceStartResult start(boolean allowUnsafe, List<Integer> nodes, List<String> quorum) {

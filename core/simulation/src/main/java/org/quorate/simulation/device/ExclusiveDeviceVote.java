@@ -14,7 +14,7 @@ import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.invariant.InvariantChecker;
 
 /**
- * Checks the lease on the QDevice's vote (docs/operating/qdevice.md): two partitions without a common node never hold
+ * Checks the lease on the QDevice's vote (docs/internals/qdevice-handover.md): two partitions without a common node never hold
  * the vote at the same time, whether or not it makes them quorate. A node holds the vote from a poll that casts it
  * until the node withdraws it or installs another ring. A stopped node holds nothing. Configurations that do not
  * guarantee a single quorum are not checked.

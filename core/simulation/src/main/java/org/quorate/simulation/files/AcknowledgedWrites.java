@@ -9,7 +9,7 @@ import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
 
 /**
- * Checks that acknowledged writes are never lost (docs/operating/guarantees.md). When the cluster is idle, the tree
+ * Checks that acknowledged writes are never lost (docs/internals/filesystem-guarantees.md#what-can-be-lost). When the cluster is idle, the tree
  * descends from every change that was acknowledged to a caller, and each file that only one worker changes has the
  * content that this worker wrote last. The only exceptions are those of {@link SingleHistory}.
  */

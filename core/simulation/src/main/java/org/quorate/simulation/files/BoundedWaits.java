@@ -7,7 +7,7 @@ import org.quorate.simulation.InvariantViolation;
 
 /**
  * Checks that no caller waits forever for an unresponsive cluster. As long as the called process runs, a caller gets an answer within the
- * call timeout (docs/operating/guarantees.md), plus 3 s for the ticks of the process.
+ * call timeout (docs/internals/filesystem-guarantees.md#the-call-timeout), plus 3 s for the ticks of the process.
  */
 final class BoundedWaits {
     private static final long SECOND = 1_000_000_000L;

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
 
-/** Checks that a merge keeps a copy of a tree exactly if it discards changes of it (docs/operating/conflicts.md). */
+/** Checks that a merge keeps a copy of a tree exactly if it discards changes of it (docs/reference/conflicts.md#the-copies). */
 final class ConflictCopies {
     private ConflictCopies() {}
 

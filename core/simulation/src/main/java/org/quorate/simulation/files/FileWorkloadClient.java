@@ -377,7 +377,7 @@ final class FileWorkloadClient {
     }
 
     /**
-     * Tries an operation that breaks pmxcfs, or that must be refused (docs/operating/differences.md 15; spec 60 §2.4,
+     * Tries an operation that breaks pmxcfs, or that must be refused (docs/reference/differences.md 15; spec 60 §2.4,
      * §2.6).
      */
     private void tryHazardousOperation(int how) {

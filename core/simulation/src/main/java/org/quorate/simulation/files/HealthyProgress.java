@@ -16,7 +16,7 @@ import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 
 /**
- * Checks that a sick member does not hold up the others (docs/operating/guarantees.md). In a stable and quorate ring,
+ * Checks that a sick member does not hold up the others (docs/internals/filesystem-guarantees.md#a-sick-member). In a stable and quorate ring,
  * the workers of a healthy node write again within 3 s of the last fault, or 4 s beside several sick members. A group
  * may wait for newer files instead, as far as {@link NoNeedlessWait} allows.
  */

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.simulation.InvariantViolation;
 
 /**
- * Checks that a minority never accepts a write (docs/operating/guarantees.md). The process that acknowledges a write
+ * Checks that a minority never accepts a write (docs/internals/filesystem-guarantees.md#quorum-and-commits). The process that acknowledges a write
  * believes that it is quorate, and its engine really was quorate when it delivered the write or an acknowledgement of
  * it. If the file systems require a majority of their own, the group has one.
  */

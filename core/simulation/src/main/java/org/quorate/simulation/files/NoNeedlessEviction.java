@@ -7,7 +7,7 @@ import org.quorate.clusterfs.message.DcdbExtensionMessage;
 import org.quorate.simulation.InvariantViolation;
 
 /**
- * Checks that a healthy member is never evicted (docs/operating/guarantees.md). Each object watches one membership of
+ * Checks that a healthy member is never evicted (docs/internals/filesystem-guarantees.md#a-sick-member). Each object watches one membership of
  * one process, which must have been held up for nearly all of the 1.5 s after a probe, or must still be.
  */
 final class NoNeedlessEviction {

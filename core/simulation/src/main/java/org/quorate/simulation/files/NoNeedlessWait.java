@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.simulation.InvariantViolation;
 
 /**
- * Checks that a group does not wait for newer files that cannot exist (docs/operating/guarantees.md). It never waits
+ * Checks that a group does not wait for newer files that cannot exist (docs/internals/filesystem-guarantees.md#old-files-accept-no-writes). It never waits
  * if it has all nodes, if a member has been in a quorate group ever since it applied a change, or if it is a majority
  * that has booted after a calm cluster lost power all at once.
  */

@@ -19,7 +19,7 @@ import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
 
 /**
- * Checks that there is no split brain, and that no visible change is rolled back (docs/operating/guarantees.md). This
+ * Checks that there is no split brain, and that no visible change is rolled back (docs/internals/filesystem-guarantees.md#what-can-be-lost). This
  * is checked whenever a tree changes:
  *
  * <ul>

@@ -1,6 +1,6 @@
 package org.quorate.simulation.files;
 
-/** The documented reasons for which a node may write although it has missed commits (docs/operating/guarantees.md). */
+/** The documented reasons for which a node may write although it has missed commits (docs/internals/filesystem-guarantees.md#what-can-be-lost). */
 enum StaleWriteCause {
     /** An operator has ended the wait with {@code quorate fs accept-stale}. */
     OVERRIDE,

@@ -5,7 +5,7 @@ import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
 
 /**
- * Checks that fsync means durable in the cluster (docs/operating/guarantees.md). The idle cluster has every state of the
+ * Checks that fsync means durable in the cluster (docs/internals/filesystem-guarantees.md#why-a-synced-change-survives). The idle cluster has every state of the
  * tree on which fsync has succeeded, whichever machines have lost power and in whatever order they have booted.
  */
 final class SyncedWrites {

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import org.quorate.config.TotemParameters;
 
 /**
- * The times that docs/operating/ha-isolation.md promises for the operator's settings. They are written down again here, so that a
+ * The times that docs/reference/ha-timing.md promises for the operator's settings. They are written down again here, so that a
  * mistake in the product's arithmetic does not move the checks with it. After a change, the old and the new setting both count until the
  * whole cluster has been calm for a while.
  */

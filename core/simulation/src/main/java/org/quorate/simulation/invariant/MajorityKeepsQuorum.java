@@ -8,7 +8,7 @@ import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 
 /**
- * Checks that a healthy majority keeps its quorum (docs/operating/failures.md). If one node in a ring of all nodes can
+ * Checks that a healthy majority keeps its quorum (docs/internals/failure-detection.md). If one node in a ring of all nodes can
  * no longer send, receive or both, and nothing else is wrong, no other node reports a loss of quorum, not even for a
  * moment.
  */

@@ -16,7 +16,7 @@ import org.quorate.totem.wire.CommitToken;
 import org.quorate.totem.wire.MembJoin;
 
 /**
- * Checks that no live process is evicted before its timeouts (docs/operating/failures.md). A node may put a live member
+ * Checks that no live process is evicted before its timeouts (docs/internals/failure-detection.md). A node may put a live member
  * on its failed list only for the reasons that corosync has: it has gathered for a consensus timeout, another node's
  * join lists that member, or that member's join lists this node. An ICMP error is not a reason, nor is the exit notice
  * of an earlier process, and the time of a tentative gather does not count.

@@ -21,7 +21,7 @@ import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 
 /**
- * Checks the time bounds on split brain (docs/operating/failures.md), in virtual time. A node is <em>stale</em> while
+ * Checks the time bounds on split brain (docs/internals/failure-detection.md), in virtual time. A node is <em>stale</em> while
  * it reports quorum although another node reports quorum in a later ring without it.
  *
  * <ul>
@@ -238,7 +238,7 @@ final class NoSplitBrain extends Invariant {
 
     /**
      * Returns how long the node may wait for its QDevice. As with corosync, the quorum decision for a new ring waits
-     * for the device, for at most its {@code sync_timeout} (docs/operating/qdevice.md).
+     * for the device, for at most its {@code sync_timeout} (docs/reference/qdevice.md).
      */
     private static long deviceWaitMs(SimulatedNode node) {
         ServiceEngines services = node.node().services();

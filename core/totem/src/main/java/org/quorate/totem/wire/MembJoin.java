@@ -32,7 +32,7 @@ public final class MembJoin {
 
     /**
      * The mark that replaces {@link #OF_QUORATE} in the joins of a tentative gather, which follows an exit notice
-     * (docs/operating/failures.md#daemon-crash).
+     * (docs/internals/failure-detection.md#daemon-crash).
      */
     public static final int TENTATIVE = 'X';
 

@@ -367,7 +367,7 @@ public final class CorosyncConfGuard {
 
     /**
      * Reloads a change of the votes in place of its writer. A node that boots with the new file would otherwise join a ring with the old
-     * quorum, and corosync counts its new votes against that (docs/operating/differences.md 43). Other changes can wait for the writer.
+     * quorum, and corosync counts its new votes against that (docs/reference/differences.md 43). Other changes can wait for the writer.
      */
     private void takeOverReload(ConfigReloadSupervisor running) {
         CorosyncConfRevision revision = running.candidate();

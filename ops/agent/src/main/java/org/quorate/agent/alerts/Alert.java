@@ -11,7 +11,7 @@ import org.quorate.diagnosis.fact.TextFormatting;
  * A message for the operator. Every text is cut to one printable line.
  *
  * @param id the same in every delivery of this alert, whichever node makes it
- * @param kind see docs/operating/alerts.md; a later release may use further kinds
+ * @param kind see docs/reference/alerts.md; a later release may use further kinds
  * @param severity "failure", "warning" or "note"
  * @param atMs in ms since the epoch
  * @param origin the name of the node that has raised the alert

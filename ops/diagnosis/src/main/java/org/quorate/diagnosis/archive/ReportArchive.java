@@ -19,7 +19,7 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.probe.FactsJson;
 
 /**
- * The archive of {@code quorate report}, as {@link ReportArchiveReader} has read it. docs/operating/bug-reports.md describes the format.
+ * The archive of {@code quorate report}, as {@link ReportArchiveReader} has read it. docs/reference/report-archive.md#format describes the format.
  *
  * @param attachments the text of the other members that the caller has asked for, by name
  */

@@ -85,7 +85,7 @@ record TakeoverForecast(HaOverview ha, HaClusterState.Node lost) {
         return leases != null && leases.twoNode();
     }
 
-    /** Follows "The failover time" in docs/operating/ha-isolation.md. */
+    /** Follows "The failover time" in docs/reference/ha-timing.md. */
     private long takeoverMs() {
         long evictionMs = FailoverTimeouts.of(ring().settings()).failoverMs();
         long lockMs = HaTimes.LOCK_LIFETIME + HaTimes.ROUND;

@@ -18,7 +18,7 @@ import org.quorate.management.host.ManagedHost;
 import org.quorate.management.spi.CorosyncControl;
 import org.quorate.management.spi.FileAccess;
 
-/** Implements {@code pvecm expected} (docs/operating/differences.md 27). */
+/** Implements {@code pvecm expected} (docs/reference/differences.md 27). */
 public final class ExpectedVotesOverride {
     /**
      * A marker file that exists while fewer votes are expected than are configured. It holds the number of votes that

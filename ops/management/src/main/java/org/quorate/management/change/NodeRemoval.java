@@ -28,7 +28,7 @@ import org.quorate.management.spi.CorosyncControl;
 import org.quorate.management.spi.FileAccess;
 
 /**
- * Implements {@code pvecm delnode} (spec 70 §1.7; docs/operating/differences.md 26). The node's entry is removed last,
+ * Implements {@code pvecm delnode} (spec 70 §1.7; docs/reference/differences.md 26). The node's entry is removed last,
  * so an interrupted command can be run again.
  */
 public final class NodeRemoval {

@@ -27,7 +27,7 @@ import org.quorate.management.spi.PeerApi;
 
 /**
  * Implements the joining node's side of {@code pvecm add} and {@code pvecm replace} (spec 70 §1.4, §1.5;
- * docs/operating/differences.md 25).
+ * docs/reference/differences.md 25).
  */
 public final class JoinClient {
     private static final int QUORUM_SECONDS = 60;
