@@ -19,7 +19,7 @@ import org.quorate.diagnosis.finding.Finding;
 
 /**
  * Runs the checks on the facts that real machines reported during each drill. A recording also holds the command that then fixed the
- * cluster, so a check whose command changes has to be tried on machines again: see "Add a check of the doctor" in CONTRIBUTING.md.
+ * cluster, so a check whose command changes has to be tried on machines again: see "Add a check of the doctor" in docs/internals/recipes.md.
  */
 class RecordedDrillsTest {
     private static final Path SCRIPTS = Path.of("../../tests/system/src/test/resources/drills");
