@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The services that must never cost a reset: PostgreSQL by its instance and by its OCF agent, and MariaDB, on file systems of shared disks;
  * nginx behind an address; and a QEMU with io_uring, which the stand-ins for Proxmox start.
  */
+@Tag("soak")
 class HaContainedWorkloadsTest extends HaWorkloadTestBase {
     private static final String WEB_ADDRESS = "10.77.0.100";
     private static final String DATABASE_ADDRESS = "10.77.0.101";

@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 
 /** The services that hand their work to another cgroup: PostgreSQL by its usual name, a container of Docker, a guest of libvirt,
  * and MariaDB by its OCF agent, which opens a login session. */
+@Tag("soak")
 class HaDelegatingWorkloadsTest extends HaWorkloadTestBase {
     @Override
     Map<String, Pattern> programs() {

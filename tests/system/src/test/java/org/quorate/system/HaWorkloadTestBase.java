@@ -14,14 +14,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Real services with default options meet each kind of fault on their home, the second machine, to which a rule brings them back. None may
  * run twice or lose an acknowledged write, and only an isolation may reset a node, if {@code add} has said so for one of its services.
  */
-@Tag("soak")
 @SuppressWarnings("NullAway.Init") // The fields are set when the services are added.
 abstract class HaWorkloadTestBase extends HaLeaseTestBase {
     static final Pattern POSTGRESQL = Pattern.compile("\\S+/postgres -D \\S+/15/main |postgres: 15/main: ");

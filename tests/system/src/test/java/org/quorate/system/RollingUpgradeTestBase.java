@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A cluster that an earlier release has created is upgraded one node at a time, while the other two write. */
-@Tag("soak")
 abstract class RollingUpgradeTestBase extends BootedMachinesTestBase {
     private static final String LOSSES = "journalctl -u corosync | grep -c non-primary; true";
 
