@@ -129,10 +129,19 @@ lock_tree() {
     fi
 }
 
+# Maven would keep deleted resources, and the jars of an earlier version. The tests would then see another product than a new clone has.
+remove_outdated_output() {
+    local copy
+    rm -rf ops/cli/target/dist
+    find {core,platform,api,daemons,ops}/*/target/classes -type f ! -name '*.class' 2>/dev/null | while read -r copy; do
+        [ -e "${copy/target\/classes/src/main/resources}" ] || rm -f "$copy" "${copy%%/classes/*}"/*.jar
+    done
+}
+
 # Builds the selected modules, and then runs their tests with the function $1.
 build_and() {
-    # Maven would leave the jars of an earlier version among those that go into the package.
-    rm -rf "$logs"/*.log ./*/*/target/surefire-reports ops/cli/target/dist
+    rm -rf "$logs"/*.log ./*/*/target/surefire-reports
+    remove_outdated_output
     [ ${#selected[@]} -gt 0 ] || return 0
     provide_packages 8>&-
     say "building; the logs go to ${logs#"$root"/}"

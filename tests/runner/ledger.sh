@@ -110,7 +110,7 @@ is_current() {
 changed_inputs() {
     { git diff --name-only --no-renames "${last_commit[$1]}" -- 2>/dev/null && git ls-files --others --exclude-standard; } |
         inputs_of "$1" | sed 's|^packaging/.*|packaging|' | cut -d / -f 1,2 | sort -u |
-        awk 'NR <= 3 { text = text (NR > 1 ? ", " : "") $0 } END { print NR == 0 ? "its files or its tests" : text (NR > 3 ? " and " NR - 3 " more" : "") }'
+        awk 'NR <= 3 { text = text (NR > 1 ? ", " : "") $0 } END { print NR == 0 ? "its files, its tests or the JDK" : text (NR > 3 ? " and " NR - 3 " more" : "") }'
 }
 
 show_former_failures() {

@@ -83,7 +83,7 @@ with_dependencies() {
 # classes, those are the ones that it uses, and those that set up the shared disks.
 inputs_of() {
     local module=${shard_module[$1]} used
-    used="pom.xml|.mvn|$(with_dependencies "$module")"
+    used="JDK|pom.xml|.mvn|$(with_dependencies "$module")"
     [ "$module" != tests/system ] || used+='|api|packaging|quorate|docs/java/examples'
     sources=$(with_used_sources <<<"${shard_sources[$1]}") awk -v used="^($used)(/|\$)" -v module="$module/" '
         BEGIN { for (i = split(ENVIRON["sources"], list); i > 0; i--) sources[list[i]] }
@@ -91,12 +91,21 @@ inputs_of() {
         path in sources || (path ~ used && (path !~ /\/src\/test\/java\// || (index(path, module) == 1 && path ~ /SetUp\.java$/)))'
 }
 
-# Prints the checksum and the path of each file of the working tree, whether it is committed or not.
-file_checksums() {
+# Prints the files of the working tree that pass the test $1, whether they are committed or not, each with a NUL at its end.
+files_that_are() {
     local listed
     git ls-files -z --cached --others --exclude-standard | LC_ALL=C sort -zu | while IFS= read -rd '' listed; do
-        [ ! -f "$listed" ] || printf '%s\0' "$listed"
-    done | xargs -0 sha1sum --
+        if [ -f "$listed" ] && test "$1" "$listed"; then
+            printf '%s\0' "$listed"
+        fi
+    done
+}
+
+# Prints the checksum and the path of each file. The package also gets the files' modes and a part of the JDK, so those have lines too.
+file_checksums() {
+    files_that_are -e | xargs -0 sha1sum --
+    files_that_are -x | xargs -0 printf '755  %s\n'
+    [ ! -r "${JAVA_HOME:-}/release" ] || echo "$(digest <"$JAVA_HOME/release")  JDK"
 }
 
 digest() {

@@ -24,7 +24,7 @@ HUNG_SECONDS=$((2 * SHARD_SECONDS))
 COMPUTE_HUNG_SECONDS=$((3 * HUNG_SECONDS))
 
 # This matches the lines of file_checksums for what goes into the package, apart from the manual.
-PACKAGE_SOURCES='  ((core|platform|api|daemons|ops)/[^/]+/(src/main/|pom)|pom|packaging/)'
+PACKAGE_SOURCES='  ((core|platform|api|daemons|ops)/[^/]+/(src/main/|pom)|pom|packaging/|JDK$)'
 
 real_queue=()
 compute_queue=()
@@ -200,7 +200,7 @@ make_shared_disks() {
 }
 
 package_digest() {
-    { echo "$JAVA_HOME" && grep -E "$PACKAGE_SOURCES"; } | digest
+    grep -E "$PACKAGE_SOURCES" | digest
 }
 
 # A soak that is resumed keeps its package, and with that the disks of the machines that were set up from it.

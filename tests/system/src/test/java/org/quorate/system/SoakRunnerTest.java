@@ -153,6 +153,28 @@ class SoakRunnerTest {
     }
 
     @Test
+    void aModeOrAnotherJdkMakesAShardStale() {
+        project.output(
+                "mkdir ../jdk; ln -s \"$JAVA_HOME/bin\" ../jdk; cp \"$JAVA_HOME/release\" ../jdk; ./check --soak");
+
+        assertThat(project.output("chmod +x core/c/pom.xml; JAVA_HOME=../jdk ./check --soak --status"))
+                .contains("1 of those are stale");
+        assertThat(project.output("echo PATCH=1 >>../jdk/release; JAVA_HOME=../jdk ./check --soak --status"))
+                .contains("the JDK changed", "3 of those are stale");
+    }
+
+    @Test
+    void aDeletedResourceLeavesTheBuild() {
+        project.output("cd core/a; mkdir -p src/main/resources target/classes;"
+                + " touch src/main/resources/kept target/a.jar target/classes/{A.class,kept,deleted}");
+
+        project.output("./check --soak --shard a");
+
+        assertThat(project.output("find core/a/target -type f -printf '%f\\n'").lines())
+                .containsExactlyInAnyOrder("A.class", "kept");
+    }
+
+    @Test
     void aFailureIsRecordedBeforeItsShardEnds() {
         project.output("sed -i '/^shard=/a echo \"<<< FAILURE!\"' ../bin/mvn; touch ../a.hangs");
 
