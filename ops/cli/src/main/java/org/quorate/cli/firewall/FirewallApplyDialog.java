@@ -93,16 +93,17 @@ final class FirewallApplyDialog {
         System.out.println("The rules are confirmed.");
     }
 
-    /** @param options the options that selected the rules, each with a leading space */
-    void printNextSteps(String options) {
+    /** Returns how to make the rules permanent, and how to admit a new node. */
+    String nextSteps(FirewallScopeOptions scope) {
         String name = filter.dialect().name();
-        System.out.println("""
-                The rules are lost at a reboot. To make them permanent, run 'systemctl edit corosync' and add this:
+        return """
+                The rules are lost at a reboot. To make them permanent, run 'systemctl edit %s' and add this:
                     [Service]
                     ExecStartPre=-+/bin/sh -c 'quorate firewall%s | %s'
                 They block a joining node. Before 'pvecm add', apply them on every node with --allow and the new node's addresses.""".formatted(
-                        options + (name.equals("nftables") ? "" : " --format " + name),
-                        String.join(" ", filter.dialect().interpreter())));
+                        scope.loadingUnit(),
+                        scope.asArguments() + (name.equals("nftables") ? "" : " --format " + name),
+                        String.join(" ", filter.dialect().interpreter()));
     }
 
     static long secondsLeft(FirewallRollbackTimer timer) {

@@ -187,7 +187,7 @@ public final class FirewallCommand implements Callable<Integer> {
                 scope.guardsRing() ? target : null,
                 PeerReachability.noticeTime(clusters.getFirst().cluster()),
                 !yes);
-        trial.printNextSteps(scope.asArguments());
+        System.out.println(trial.nextSteps(scope));
     }
 
     /** The rollback of rules that were made from another corosync.conf can come too late for a lease or a watchdog. */

@@ -51,6 +51,12 @@ final class FirewallScopeOptions {
         return guarded().contains("ring");
     }
 
+    /** Returns the unit that should load the rules at boot. A qnetd host runs corosync only if it is also a node. */
+    String loadingUnit() {
+        boolean isNode = guardsRing() || guarded().contains("ha");
+        return guarded().contains("qnetd") && !isNode ? "corosync-qnetd" : "corosync";
+    }
+
     /** Returns the options as given, each with a leading space. A file name that would need quoting in a unit becomes {@code FILE}. */
     String asArguments() {
         StringBuilder text = new StringBuilder();
