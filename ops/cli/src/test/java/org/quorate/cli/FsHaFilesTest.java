@@ -117,9 +117,17 @@ final class FsHaFilesTest {
             importFiles(Map.of("ha/resources.cfg", "vm: 100\n"));
         }
         assertThat(fs("restore", backup)).isOne();
-        assertThat(console.err()).contains("vm:100", "Nothing was changed.");
+        assertThat(console.err()).contains("vm:100", "start it now", "Nothing was changed.");
         assertThat(fs("restore", "--dry-run", backup)).isZero();
-        assertThat(console.err()).contains("would be refused");
+        assertThat(console.err())
+                .containsSubsequence(
+                        "would be refused",
+                        "the watchdog may reset this node",
+                        "--state stopped",
+                        "disarm-ha",
+                        "stop quorate-ha",
+                        "only then pve-cluster")
+                .doesNotContain("start it now");
         assertThat(fs("restore", "--ha-is-stopped", backup)).isZero();
         assertThat(fs("restore", backup)).as(console.err()).isZero();
     }

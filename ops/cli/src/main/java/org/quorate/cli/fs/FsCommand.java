@@ -514,7 +514,7 @@ public final class FsCommand implements Callable<Integer> {
                 return Optional.empty();
             }
             try (TreeView current = TreeView.stored(target.database())) {
-                return HaRestoreRules.obstacleToRollback(current);
+                return HaRestoreRules.obstacleToRollback(current, dryRun);
             } catch (RefusedException damaged) {
                 // A damaged database is the usual reason for a restore, and must not prevent it.
                 System.err.println(

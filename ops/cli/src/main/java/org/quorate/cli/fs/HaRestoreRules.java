@@ -92,7 +92,7 @@ final class HaRestoreRules implements RestoreFilter {
     }
 
     /** Returns why these files must not be replaced as a whole, or nothing if no HA service may be running by them. */
-    static Optional<String> obstacleToRollback(TreeView view) throws IOException, RefusedException {
+    static Optional<String> obstacleToRollback(TreeView view, boolean isDryRun) throws IOException, RefusedException {
         Resources resources = resourcesOf(view);
         Set<String> sids;
         try {
@@ -100,13 +100,18 @@ final class HaRestoreRules implements RestoreFilter {
         } catch (HaException damagedStatus) {
             sids = resources.bySid().keySet();
         }
+        // A real restore follows the stop of pmxcfs, whereas a dry run usually precedes it.
+        String advice =
+                isDryRun ? "pve-cluster must run until HA is disarmed" : "If pve-cluster is stopped, start it now";
         return sids.isEmpty()
                 ? Optional.empty()
                 : Optional.of("HA services may be running, and the backup may place them on other nodes: "
                         + String.join(", ", sids)
-                        + "\nIf pve-cluster is stopped, start it now, or the watchdog may reset this node. 'quorate fs import' restores files while the services run."
+                        + '\n' + advice
+                        + ", or the watchdog may reset this node. 'quorate fs import' restores files while the services run."
                         + "\nFor a rollback, first stop each service with 'ha-manager set SID --state stopped', and run 'ha-manager crm-command disarm-ha freeze'."
-                        + " If you have verified that no node runs any, pass --ha-is-stopped.");
+                        + " When HA is disarmed, stop quorate-ha (or pve-ha-lrm and pve-ha-crm) on every node, and only then pve-cluster on this one."
+                        + "\nIf you have verified that no node runs an HA service, pass --ha-is-stopped.");
     }
 
     @Override
