@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.selection.PatienceOption;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaGuardFacts;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.NodeQueryResult;
@@ -25,6 +26,8 @@ import org.quorate.diagnosis.preflight.PreflightJson;
 import org.quorate.diagnosis.preflight.Readiness;
 import org.quorate.diagnosis.probe.Patience;
 import org.quorate.diagnosis.probe.ProbeDeadline;
+import org.quorate.ha.Keyword;
+import org.quorate.ha.status.LeaseObstacle;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ValidatedParameters;
@@ -70,18 +73,17 @@ record PreflightCommand(
                                 shown.obstacles().stream(),
                                 answers.unfinished().stream().map(Obstacle::unfinished))
                         .toList()));
+        Optional<HaOverview> ha = HaOverview.current(facts.proven());
         if (options.isOn("json")) {
             console.print(PreflightJson.of(result).toString());
         } else {
-            console.print(result.map(PreflightCommand::text).orElse(Preflight.NO_SERVICES));
+            console.print(result.map(shown -> text(shown, ha)).orElse(Preflight.NO_SERVICES));
             if (facts.practice() != null && result.isPresent()) {
                 console.warn(
                         "The local cluster emulates its services, and its HA clock may run faster than these times.");
             }
         }
-        HaOverview.current(facts.proven())
-                .flatMap(HaOverview::missedFailoverTime)
-                .ifPresent(time -> console.warn("warning: " + time.warning()));
+        ha.flatMap(HaOverview::missedFailoverTime).ifPresent(time -> console.warn("warning: " + time.warning()));
         return switch (result.map(Preflight::readiness).orElse(Readiness.READY)) {
             case READY -> 0;
             case UNKNOWN -> 1;
@@ -149,7 +151,7 @@ record PreflightCommand(
                 .toList();
     }
 
-    private static String text(Preflight preflight) {
+    private static String text(Preflight preflight, Optional<HaOverview> ha) {
         List<String> lines = new ArrayList<>();
         for (NodeLoss loss : preflight.losses()) {
             lines.add("If " + loss.node() + " is lost: " + loss.readiness().words());
@@ -165,6 +167,9 @@ record PreflightCommand(
                         + readiness.words());
                 service.allObstacles().forEach(each -> lines.add("    " + describe(each)));
             }
+            if (loss.services().stream().anyMatch(each -> loss.secondsOf(each).isPresent())) {
+                ha.ifPresent(overview -> lines.addAll(lockDelays(overview.state(), loss.node())));
+            }
         }
         preflight.obstacles().forEach(each -> lines.add(describe(each)));
         lines.add("");
@@ -175,6 +180,23 @@ record PreflightCommand(
                 .forEach(sid ->
                         lines.add("After a repair, 'ha-manager cleanup " + sid + "' clears the earlier failure."));
         return lines.stream().map(TextFormatting::printable).collect(Collectors.joining("\n"));
+    }
+
+    /** Names the locks that must expire, which takes longer than the failover time. */
+    private static List<String> lockDelays(HaClusterState state, String lost) {
+        List<String> lines = new ArrayList<>();
+        Optional<HaGuardFacts> guard = state.node(lost).map(HaClusterState.Node::guard);
+        if (guard.filter(HaGuardFacts::leased).isEmpty()) {
+            String reason = guard.filter(each -> !each.mayLease())
+                    .flatMap(each -> Keyword.find(LeaseObstacle.class, each.obstacle()))
+                    .map(obstacle -> ", because " + obstacle.reason())
+                    .orElse("");
+            lines.add("  Its lock must expire first. It has no lease" + reason + '.');
+        }
+        if (lost.equals(state.master()) && !state.masterNeedsNoWatchdog()) {
+            lines.add("  It is the master, and its successor must wait for the manager lock to expire.");
+        }
+        return lines;
     }
 
     private static String describe(Obstacle obstacle) {

@@ -53,6 +53,15 @@ class PreflightCommandTest {
         return cluster.run(line);
     }
 
+    private HaFixture.Result runWithFactsOfBothNodes(ObjectNode tree) throws IOException {
+        NodeFacts each = FactsJson.MAPPER.treeToValue(tree, NodeFacts.class);
+        cluster.facts = () -> new ClusterFacts(
+                new RespondingNode(1, "a", each),
+                List.of(new NodeQueryResult(1, "a", each, "", "", 0), new NodeQueryResult(2, "b", each, "", "", 0)),
+                null);
+        return cluster.run("preflight");
+    }
+
     @Test
     void itWaitsForAnInspectionAndShowsEachLoss() throws IOException {
         cluster.facts = List.of(facts("", true), facts("", false)).iterator()::next;
@@ -61,6 +70,7 @@ class PreflightCommandTest {
         assertThat(result.out()).isEqualTo("""
                 If a is lost: ready
                   vm:100 goes to b in about 130 s: ready
+                  Its lock must expire first. It has no lease.
                 If b is lost: ready
                   It runs no service, and the others keep quorum.
 
@@ -81,15 +91,24 @@ class PreflightCommandTest {
                         "settings",
                         FactsJson.MAPPER.valueToTree(
                                 new CorosyncSettings(Map.of("totem.token", "12100", "totem.consensus", "14520"))));
-        NodeFacts each = FactsJson.MAPPER.treeToValue(tree, NodeFacts.class);
-        cluster.facts = () -> new ClusterFacts(
-                new RespondingNode(1, "a", each),
-                List.of(new NodeQueryResult(1, "a", each, "", "", 0), new NodeQueryResult(2, "b", each, "", "", 0)),
-                null);
-        HaFixture.Result result = cluster.run("preflight");
+        HaFixture.Result result = runWithFactsOfBothNodes(tree);
 
-        assertThat(result.out()).contains("goes to b in about 33 s");
+        assertThat(result.out()).contains("goes to b in about 33 s").doesNotContain("lock");
         assertThat(result.err()).contains("33 s instead of 20 s", "'token: 6000'");
+    }
+
+    @Test
+    void itNamesTheLocksThatLengthenTheTime() throws IOException {
+        ObjectNode tree = FactsJson.MAPPER.valueToTree(
+                facts("", false, "\"guard\": {\"obstacle\": \"mixed\"}, ").own().facts());
+        tree.withObject("/ha/state").put("master", "a");
+
+        assertThat(runWithFactsOfBothNodes(tree).out())
+                .containsSubsequence(
+                        "goes to b in about",
+                        "It has no lease, because not every node has announced Quorate's guard.",
+                        "must wait for the manager lock",
+                        "If b is lost");
     }
 
     @Test
