@@ -23,6 +23,10 @@ public final class RollingFormatter {
         plan.nodes()
                 .forEach(node ->
                         lines.add("  " + node + ": " + preview.forecasts().get(node)));
+        if (plan.nodes().size() > 1) {
+            lines.add(
+                    "This forecast assumes the present placement of the HA services, which an earlier turn can change.");
+        }
         lines.add("The steps on each node are:");
         plan.steps().forEach(step -> lines.add("  " + describe(step, plan)));
         lines.add("A VM migrates live. Any other HA service is interrupted by each move.");
@@ -38,6 +42,7 @@ public final class RollingFormatter {
                     case RESTART -> plan.command().isEmpty() ? "" : ", if an upgrade has left old ones running";
                     case REBOOT -> plan.stopsGuests() ? ", which shuts down the guests that HA does not manage" : "";
                     case AFTER -> ": " + plan.after();
+                    case RETURN -> ", except those with --failback 0 and their groups";
                     default -> "";
                 };
     }
