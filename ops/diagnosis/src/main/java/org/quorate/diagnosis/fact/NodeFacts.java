@@ -339,9 +339,12 @@ public record NodeFacts(
         return proxmox.isEmpty() || own.stream().anyMatch(SystemdUnitFacts::isActive) ? own : proxmox;
     }
 
-    /** Returns the last new ring that lacked another node which the ring before it had. */
+    /** Returns the last new ring that lacked another node which the ring before it had, unless that node has joined again. */
     public Optional<LoggedEvent> lastDeparture(long node) {
-        return events.stream().filter(event -> event.left().contains(node)).reduce((_, later) -> later);
+        return events.stream()
+                .filter(event -> event.left().contains(node) || event.joined().contains(node))
+                .reduce((_, later) -> later)
+                .filter(event -> !event.joined().contains(node));
     }
 
     /** Returns the events of one kind that are more recent than {@code within}. */

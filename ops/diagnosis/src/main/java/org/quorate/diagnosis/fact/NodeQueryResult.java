@@ -60,6 +60,11 @@ public record NodeQueryResult(
 
     /** Returns this failure, after a query over ssh has failed too. */
     public NodeQueryResult afterFailedSsh(String why) {
-        return new NodeQueryResult(id, name, facts, address, failure + "; ssh: " + why, skewMs, unproven, true);
+        return new NodeQueryResult(id, name, facts, address, failure + "; " + sshFailure(why), skewMs, unproven, true);
+    }
+
+    /** Marks a failure as that of ssh, which begins only some of its messages with its name. */
+    public static String sshFailure(String why) {
+        return why.startsWith("ssh: ") ? why : "ssh: " + why;
     }
 }

@@ -70,7 +70,13 @@ public record UnitDetails(
         List<Long> ages = restartAgesMs;
         long recent = ages == null ? restarts : Math.min(restarts, ages.size());
         if (unit.state().endsWith("activating")) {
-            boolean hasFailedItself = problem != null && problem.hasExited() && restarts > 0;
+            // systemd counts a restart only after its delay. A start on request resets the result, but may find an old
+            // problem.
+            // One exit of another daemon proves nothing, because it may only have lost corosync.
+            boolean awaitsRestart = unit.name().equals(SystemdUnitFacts.FILES)
+                    && unit.state().equals("activating")
+                    && unit.result().equals("exit-code");
+            boolean hasFailedItself = problem != null && problem.hasExited() && (restarts > 0 || awaitsRestart);
             return hasFailedItself
                     || (recent >= 2
                             && (unit.state().equals("activating")

@@ -75,6 +75,7 @@ public final class ClusterTimeline {
 
     private final List<Seen> seen = new ArrayList<>();
     private final List<Seen> quorumLosses;
+    private final FormerNodes formerNodes = new FormerNodes();
 
     private ClusterTimeline(ClusterFacts cluster) {
         this.cluster = cluster;
@@ -91,6 +92,7 @@ public final class ClusterTimeline {
             }
         }
         seen.sort(Comparator.comparingLong(Seen::atMs));
+        seen.forEach(each -> formerNodes.read(each.atMs, each.event));
         quorumLosses = seen.stream()
                 .filter(each -> each.event.kind() == Kind.NOT_QUORATE)
                 .toList();
@@ -220,7 +222,7 @@ public final class ClusterTimeline {
         LoggedEvent event = group.getFirst().event;
         List<Long> nodes = group.stream().map(Seen::node).distinct().sorted().toList();
         EventSentence sentence =
-                FailureCondenser.isFailure(event) ? exit(event, names(nodes.stream())) : sentence(group, nodes);
+                FailureCondenser.isFailure(event) ? exit(group, names(group, nodes.stream())) : sentence(group, nodes);
         return new RepeatFolder.Candidate(
                 new Entry(
                         group.getFirst().atMs,
@@ -235,7 +237,7 @@ public final class ClusterTimeline {
 
     private EventSentence sentence(List<Seen> group, List<Long> nodes) {
         LoggedEvent event = group.getFirst().event;
-        String who = names(nodes.stream());
+        String who = names(group, nodes.stream());
         return switch (event.kind()) {
             case STARTED -> change("corosync started on " + who);
             case STOPPED -> change("corosync was stopped on " + who);
@@ -250,7 +252,7 @@ public final class ClusterTimeline {
             case MTU ->
                 routine("The data MTU of link " + event.link() + " changed to " + event.amount() + " bytes "
                         + ends(group));
-            case RELOADED -> reload(event, who);
+            case RELOADED -> reload(group, who);
             case STALLED ->
                 warning(who + " resumed after a stall of " + TextFormatting.duration(event.amount())
                         + (event.isDiskHang()
@@ -262,27 +264,29 @@ public final class ClusterTimeline {
                 warning(who + " began to reject packets from " + event.text()
                         + ": the sender has a different authkey, cipher or node list");
             case EXPECTED_VOTES -> expectedVotes(group, who);
-            case FILES, DEVICE -> ServiceSentences.of(event, who, this::name);
+            case FILES, DEVICE -> ServiceSentences.of(event, who, id -> name(group, id));
             case PROBLEM, TOKEN_TIMES ->
-                ProblemSentences.of(event.text(), "corosync on " + who, this::name)
+                ProblemSentences.of(event.text(), "corosync on " + who, id -> name(group, id))
                         .orElseGet(() -> symptom(ProblemSentences.quoted(event.text(), "corosync on " + who)));
         };
     }
 
-    private EventSentence exit(LoggedEvent event, String where) {
+    private EventSentence exit(List<Seen> group, String where) {
+        LoggedEvent event = group.getFirst().event;
         String what = ServiceSentences.name(event.kind()) + " on " + where
                 + (event.cause().equals(FailureCondenser.NOT_STARTED) ? " could not start" : " exited with an error");
         if (event.text().isEmpty()) {
             return failure(what);
         }
-        return failure(ProblemSentences.of(event.text(), "It", this::name)
+        return failure(ProblemSentences.of(event.text(), "It", id -> name(group, id))
                 .filter(_ -> !event.text().contains("; "))
                 .map(reason -> what + ". " + reason.text())
                 .orElse(what + ": " + event.text()));
     }
 
-    private EventSentence reload(LoggedEvent event, String who) {
-        String asked = event.node() == 0 ? "" : " at the request of " + name(event.node());
+    private EventSentence reload(List<Seen> group, String who) {
+        LoggedEvent event = group.getFirst().event;
+        String asked = event.node() == 0 ? "" : " at the request of " + name(group, event.node());
         if (event.cause().equals(LoggedEvent.REFUSED)) {
             return warning(who + " refused to reload corosync.conf: " + event.text());
         }
@@ -308,7 +312,7 @@ public final class ClusterTimeline {
             return change("The expected votes " + (isLowered ? "fell" : "rose") + values + " on " + who);
         }
         String text = "The expected votes were " + (isLowered ? "lowered" : "raised") + values + " by "
-                + (event.text().isEmpty() ? "a client" : event.text()) + " on " + name(event.node());
+                + (event.text().isEmpty() ? "a client" : event.text()) + " on " + name(group, event.node());
         return isLowered ? warning(text) : change(text);
     }
 
@@ -333,8 +337,8 @@ public final class ClusterTimeline {
                 .filter(id -> !nodes.contains(id))
                 .distinct()
                 .toList();
-        String members = names(nodes.stream());
-        String others = names(nodes.stream().filter(id -> !joined.contains(id)));
+        String members = names(group, nodes.stream());
+        String others = names(group, nodes.stream().filter(id -> !joined.contains(id)));
         String why = switch (cause(group)) {
             case "gone" -> ", whose daemon had crashed";
             case "silent" -> ", which had been unresponsive for too long";
@@ -344,12 +348,12 @@ public final class ClusterTimeline {
             default -> "";
         };
         if (!left.isEmpty()) {
-            return members + " continued without " + names(left.stream()) + why + " (ring "
+            return members + " continued without " + names(group, left.stream()) + why + " (ring "
                     + group.getFirst().event.text() + ").";
         }
         return (joined.isEmpty()
                         ? members + " formed a new ring with the same members" + why
-                        : names(joined.stream()) + " joined " + (others.isEmpty() ? "the others" : others))
+                        : names(group, joined.stream()) + " joined " + (others.isEmpty() ? "the others" : others))
                 + " (ring " + group.getFirst().event.text() + ").";
     }
 
@@ -366,17 +370,23 @@ public final class ClusterTimeline {
                 .filter(id -> pairs.stream().allMatch(pair -> pair.contains(id)))
                 .findFirst()
                 .map(id -> (all.size() == 2
-                        ? "between " + names(all.stream())
-                        : "from " + names(Stream.of(id)) + " to "
-                                + names(all.stream().filter(other -> !other.equals(id)))))
-                .orElse("among " + names(all.stream()));
+                        ? "between " + names(group, all.stream())
+                        : "from " + names(group, Stream.of(id)) + " to "
+                                + names(group, all.stream().filter(other -> !other.equals(id)))))
+                .orElse("among " + names(group, all.stream()));
     }
 
-    private String names(Stream<Long> ids) {
-        return TextFormatting.all(ids.distinct().sorted().map(this::name).toList());
+    private String names(List<Seen> group, Stream<Long> ids) {
+        return TextFormatting.all(
+                ids.distinct().sorted().map(id -> name(group, id)).toList());
     }
 
-    private String name(long id) {
-        return cluster.answer(id).map(NodeQueryResult::name).orElse("node " + id);
+    /** Returns the name that the id had at the time of the events. A node's own log is never that of a former owner of its id. */
+    private String name(List<Seen> group, long id) {
+        return formerNodes
+                .name(id, group.getFirst().atMs)
+                .filter(_ -> group.stream().noneMatch(each -> each.node == id))
+                .or(() -> cluster.answer(id).map(NodeQueryResult::name))
+                .orElse("node " + id);
     }
 }

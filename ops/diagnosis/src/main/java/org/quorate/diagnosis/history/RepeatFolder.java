@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.history.ClusterTimeline.Entry;
@@ -41,6 +43,12 @@ final class RepeatFolder {
             }
             run.add(each);
         }
+        // A change that is told in full interrupts the other runs. Otherwise losses could be listed without the
+        // recoveries between them.
+        NavigableSet<Long> toldMs = new TreeSet<>();
+        while (toldMs.addAll(timesOfUnfoldedChanges(runs))) {
+            runs = runs.stream().flatMap(run -> split(run, toldMs).stream()).toList();
+        }
         List<Entry> entries = new ArrayList<>();
         for (List<Candidate> run : runs) {
             List<Entry> all = run.stream().map(Candidate::entry).toList();
@@ -55,6 +63,31 @@ final class RepeatFolder {
         }
         entries.sort(Comparator.comparingLong(Entry::atMs));
         return entries;
+    }
+
+    private static List<Long> timesOfUnfoldedChanges(List<List<Candidate>> runs) {
+        return runs.stream()
+                .filter(run -> run.size() < MIN_CHANGES)
+                .flatMap(List::stream)
+                .filter(each -> !each.isProblem && each.entry.isSignificant())
+                .map(each -> each.entry.atMs())
+                .toList();
+    }
+
+    private static List<List<Candidate>> split(List<Candidate> run, NavigableSet<Long> timesMs) {
+        List<List<Candidate>> parts = new ArrayList<>();
+        int start = 0;
+        for (int i = 1; i < run.size(); i++) {
+            Long nextMs = timesMs.higher(run.get(i - 1).entry.atMs());
+            if (!run.get(i).isProblem
+                    && nextMs != null
+                    && nextMs < run.get(i).entry.atMs()) {
+                parts.add(run.subList(start, i));
+                start = i;
+            }
+        }
+        parts.add(run.subList(start, run.size()));
+        return parts;
     }
 
     private static Entry folded(List<Entry> all) {

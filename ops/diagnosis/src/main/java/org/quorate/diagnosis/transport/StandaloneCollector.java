@@ -193,7 +193,8 @@ public final class StandaloneCollector {
                 } catch (ExecutionException failed) {
                     fail(
                             nodes.get(i),
-                            "ssh: " + (failed.getCause() instanceof IOException cause ? cause : failed).getMessage());
+                            NodeQueryResult.sshFailure(String.valueOf(
+                                    (failed.getCause() instanceof IOException cause ? cause : failed).getMessage())));
                 }
             }
         }

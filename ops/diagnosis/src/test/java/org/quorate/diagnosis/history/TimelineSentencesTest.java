@@ -161,4 +161,45 @@ class TimelineSentencesTest {
                         "The QDevice on b lost its qnetd server: Server didn't send echo reply message on time.",
                         "The QDevice on b could not connect to its qnetd server: Connect timeout.");
     }
+
+    @Test
+    void recoveriesAreNotFoldedBetweenLossesThatAreListed() throws IOException {
+        addNode(ServiceEventExtractor.events(
+                Kind.DEVICE,
+                stored(IntStream.rangeClosed(1, 7)
+                        .mapToObj(i -> 10 * i + (i % 2 == 1 ? "|vote-cast" : "|vote-withdrawn") + "|notice x\n")
+                        .collect(Collectors.joining()))));
+        assertThat(story())
+                .map(text -> text.split(" ", 3)[1])
+                .containsExactly("gained", "lost", "gained", "lost", "gained", "lost", "gained");
+    }
+
+    @Test
+    void aFlappingLinkIsFoldedOnBothSidesOfAnotherChange() throws IOException {
+        addNode(daemon(IntStream.rangeClosed(1, 40)
+                .mapToObj(i -> 10 * i + (i % 2 == 1 ? "|link-down" : "|link-up") + " node=2 link=0|info x\n")
+                .collect(Collectors.joining())));
+        addNode(daemon("205|reload-applied|notice link 1 was added"));
+        assertThat(entries()).extracting(ClusterTimeline.Entry::count).containsExactly(9, 9, 1, 1, 1, 9, 9, 1, 1);
+    }
+
+    @Test
+    void aNodeThatReusesAnIdDoesNotInheritItsPast() throws IOException {
+        addNode(daemon("""
+                10|link-down node=2 link=0|info x
+                20|reload-applied|notice node 2 (old) was removed; totem.config_version changed from 2 to 3
+                21|ring-formed left=2 subject=1.9|notice x
+                40|reload-applied|notice node 2 (b) was added; totem.config_version changed from 3 to 4
+                50|ring-formed joined=2 subject=1.d|notice x
+                """));
+        addNode(ServiceEventExtractor.events(Kind.FILES, stored("30|started|notice x")));
+        addNode(daemon("60|reload-applied|notice node 2 (b) was added"));
+        assertThat(story())
+                .filteredOn(text -> !text.contains("reloaded"))
+                .containsExactly(
+                        "Link 0 went down between a and old.",
+                        "a continued without old, which had left cleanly (ring 1.9).",
+                        "The cluster file system on b started.",
+                        "b joined a (ring 1.d).");
+    }
 }

@@ -1,8 +1,12 @@
 package org.quorate.diagnosis.check.node;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.fact.RespondingNode;
@@ -21,6 +25,18 @@ import org.quorate.diagnosis.finding.Severity;
 public final class NodeNotMemberCheck extends HealthCheck {
 
     private static final String CODE = "QR-NODE-008";
+
+    private record Departure(RespondingNode witness, LoggedEvent ring) {
+        boolean isClean() {
+            return ring.cause().equals("leave");
+        }
+
+        boolean hasWitnessRestarted() {
+            return witness.facts().events().stream()
+                    .dropWhile(event -> !event.equals(ring))
+                    .anyMatch(event -> event.kind() == LoggedEvent.Kind.STARTED);
+        }
+    }
 
     public NodeNotMemberCheck() {
         super(CODE, DoctorCheckStage.SYMPTOM, "A node is not in the cluster membership", """
@@ -86,6 +102,23 @@ public final class NodeNotMemberCheck extends HealthCheck {
                 : "";
     }
 
+    /**
+     * Returns the newest departure that a member has logged. It needs a witness that has run ever since, because the node may have
+     * returned and failed while the others were down.
+     */
+    private static Optional<Departure> lastDeparture(ClusterFacts cluster, long id) {
+        List<Departure> logged = cluster.nodes().stream()
+                .filter(node -> cluster.isIn(node.id()))
+                .flatMap(node -> node.facts().lastDeparture(id).map(ring -> new Departure(node, ring)).stream())
+                .toList();
+        return logged.stream()
+                .max(Comparator.comparingLong(each -> each.ring.atMs()
+                        - cluster.answer(each.witness.id()).orElseThrow().skewMs()))
+                .flatMap(newest -> logged.stream()
+                        .filter(each -> each.ring.text().equals(newest.ring.text()) && !each.hasWitnessRestarted())
+                        .findFirst());
+    }
+
     private static void report(DoctorCheckContext exam, NodeQueryResult nodeQueryResult) {
         long id = nodeQueryResult.id();
         List<PingResult> echoes = exam.nodes().stream()
@@ -96,14 +129,10 @@ public final class NodeNotMemberCheck extends HealthCheck {
                 && !nodeQueryResult.unproven()
                 && !echoes.isEmpty()
                 && echoes.stream().allMatch(pingResult -> pingResult.answered() == 0);
+        Optional<Departure> departure = lastDeparture(exam.cluster(), id);
         boolean hasLeft = nodeQueryResult.facts() == null
                 && !nodeQueryResult.unproven()
-                && exam.cluster()
-                        .own()
-                        .facts()
-                        .lastDeparture(id)
-                        .filter(event -> event.cause().equals("leave"))
-                        .isPresent();
+                && departure.filter(Departure::isClean).isPresent();
         FindingBuilder findingBuilder = exam.report(
                         Severity.FAILURE,
                         id,
@@ -119,14 +148,8 @@ public final class NodeNotMemberCheck extends HealthCheck {
             // The node's verification already lists the absence under its cause.
             findingBuilder.infers(Part.MEMBERSHIP.of(id));
         }
-        exam.nodes().stream()
-                .filter(node -> exam.cluster().isIn(node.id()))
-                .limit(1)
-                .forEach(node -> node.facts()
-                        .lastDeparture(id)
-                        .ifPresent(event -> findingBuilder.because(
-                                "it " + (event.cause().equals("leave") ? "left cleanly" : "was evicted") + " at "
-                                        + exam.when(node, event.atMs()))));
+        departure.ifPresent(last -> findingBuilder.because("it " + (last.isClean() ? "left cleanly" : "was evicted")
+                + " at " + exam.when(last.witness, last.ring.atMs())));
         if (isDark) {
             findingBuilder
                     .because("none of its addresses answers a ping")

@@ -69,4 +69,14 @@ class CrashLoopCheckTest {
         assertThat(cluster.set(1, "/units/2/age_ms", 70_000).report().findings())
                 .isEmpty();
     }
+
+    @Test
+    void aDamagedDatabaseIsRecognizedBeforeTheFirstRestart() {
+        FakeClusterFacts cluster = FakeServices.pmxcfsLooping("database-damaged", "memdb_open failed")
+                .set(1, "/services/units/pve-cluster/restarts", 0);
+        assertThat(cluster.report().findings()).isEmpty();
+        cluster.set(1, "/units/0/result", "exit-code");
+        assertThat(cluster.first(new CrashLoopCheck(), Severity.FAILURE).command())
+                .contains("mv -t");
+    }
 }
