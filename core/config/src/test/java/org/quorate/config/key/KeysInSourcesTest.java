@@ -48,7 +48,7 @@ class KeysInSourcesTest {
                             .replaceFirst("\\.\\d+\\.", "."))
                     .forEach(key -> named.put(key, source));
         }
-        assertThat(named).containsKeys("totem.keyfile", "quorum.device.net.host");
+        assertThat(named).containsKeys("totem.keyfile", "quorum.device.sync_timeout");
 
         named.keySet().removeIf(key -> ConfigKeyRegistry.find(key) != null || NOT_KEYS_OF_THE_FILE.contains(key));
         ConfigKeyRegistry.SECTIONS.forEach(section -> named.remove(section.path()));
