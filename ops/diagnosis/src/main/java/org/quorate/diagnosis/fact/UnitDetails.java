@@ -71,8 +71,7 @@ public record UnitDetails(
         long recent = ages == null ? restarts : Math.min(restarts, ages.size());
         if (unit.state().endsWith("activating")) {
             // systemd counts a restart only after its delay. A start on request resets the result, but may find an old
-            // problem.
-            // One exit of another daemon proves nothing, because it may only have lost corosync.
+            // problem. One exit of another daemon proves nothing, because it may only have lost corosync.
             boolean awaitsRestart = unit.name().equals(SystemdUnitFacts.FILES)
                     && unit.state().equals("activating")
                     && unit.result().equals("exit-code");
