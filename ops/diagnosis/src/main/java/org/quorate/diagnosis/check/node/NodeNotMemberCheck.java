@@ -26,13 +26,13 @@ public final class NodeNotMemberCheck extends HealthCheck {
 
     private static final String CODE = "QR-NODE-008";
 
-    private record Departure(RespondingNode witness, LoggedEvent ring) {
+    private record Departure(RespondingNode observer, LoggedEvent ring) {
         boolean isClean() {
             return ring.cause().equals("leave");
         }
 
-        boolean hasWitnessRestarted() {
-            return witness.facts().events().stream()
+        boolean hasObserverRestarted() {
+            return observer.facts().events().stream()
                     .dropWhile(event -> !event.equals(ring))
                     .anyMatch(event -> event.kind() == LoggedEvent.Kind.STARTED);
         }
@@ -103,7 +103,7 @@ public final class NodeNotMemberCheck extends HealthCheck {
     }
 
     /**
-     * Returns the newest departure that a member has logged. It needs a witness that has run ever since, because the node may have
+     * Returns the newest departure that a member has logged. It needs an observer that has run ever since, because the node may have
      * returned and failed while the others were down.
      */
     private static Optional<Departure> lastDeparture(ClusterFacts cluster, long id) {
@@ -113,9 +113,9 @@ public final class NodeNotMemberCheck extends HealthCheck {
                 .toList();
         return logged.stream()
                 .max(Comparator.comparingLong(each -> each.ring.atMs()
-                        - cluster.answer(each.witness.id()).orElseThrow().skewMs()))
+                        - cluster.answer(each.observer.id()).orElseThrow().skewMs()))
                 .flatMap(newest -> logged.stream()
-                        .filter(each -> each.ring.text().equals(newest.ring.text()) && !each.hasWitnessRestarted())
+                        .filter(each -> each.ring.text().equals(newest.ring.text()) && !each.hasObserverRestarted())
                         .findFirst());
     }
 
@@ -149,7 +149,7 @@ public final class NodeNotMemberCheck extends HealthCheck {
             findingBuilder.infers(Part.MEMBERSHIP.of(id));
         }
         departure.ifPresent(last -> findingBuilder.because("it " + (last.isClean() ? "left cleanly" : "was evicted")
-                + " at " + exam.when(last.witness, last.ring.atMs())));
+                + " at " + exam.when(last.observer, last.ring.atMs())));
         if (isDark) {
             findingBuilder
                     .because("none of its addresses answers a ping")

@@ -31,7 +31,7 @@ class NodeNotMemberCheckTest {
     }
 
     @Test
-    void aCleanLeaveIsReportedWhileAWitnessHasRunEverSince() {
+    void aCleanLeaveIsReportedWhileAnObserverHasRunEverSince() {
         leaveCleanly();
         fakeClusterFacts.log(1, 200_000, "Corosync Cluster Engine 3.1.7 starting up");
         assertThat(absence().headline()).contains("was shut down");
