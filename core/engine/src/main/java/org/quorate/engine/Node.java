@@ -446,7 +446,7 @@ public final class Node {
 
     /** Sets the expected votes. Returns {@link StatusCode#BAD_HANDLE} if votequorum is not loaded. */
     public StatusCode setExpectedVotes(long nowNanos, int expectedVotes) {
-        return request(nowNanos, new NodeInput.SetExpectedVotes(expectedVotes), () -> {
+        return sendingRequest(nowNanos, new NodeInput.SetExpectedVotes(expectedVotes), () -> {
             return hasVotes() ? services.votequorum().setExpectedVotes(expectedVotes) : StatusCode.BAD_HANDLE;
         });
     }
@@ -456,7 +456,7 @@ public final class Node {
      * loaded.
      */
     public StatusCode setVotes(long nowNanos, int nodeId, int votes) {
-        return request(nowNanos, new NodeInput.SetVotes(nodeId, votes), () -> {
+        return sendingRequest(nowNanos, new NodeInput.SetVotes(nodeId, votes), () -> {
             return hasVotes() ? services.votequorum().setVotes(nodeId, votes) : StatusCode.BAD_HANDLE;
         });
     }
@@ -478,7 +478,7 @@ public final class Node {
 
     /** Makes another node, or this one, exit immediately. */
     public StatusCode kill(long nowNanos, int nodeId, String reason) {
-        return request(
+        return sendingRequest(
                 nowNanos,
                 new NodeInput.Kill(nodeId, reason),
                 () -> services.cfg().killNode(nodeId, reason));
@@ -492,7 +492,7 @@ public final class Node {
      */
     public StatusCode shutDownByRequest(long nowNanos, long client, boolean force) {
         int flags = force ? ShutdownNegotiation.IMMEDIATE : ShutdownNegotiation.REQUEST;
-        return request(nowNanos, new NodeInput.ShutDownByRequest(client, force), () -> {
+        return sendingRequest(nowNanos, new NodeInput.ShutDownByRequest(client, force), () -> {
             var connection = services.cfg().connect(ignored -> {});
             services.cfg().tryShutdown(connection, flags, status -> outputs.shutdownDecided(client, status.number()));
             return StatusCode.OK;
@@ -514,7 +514,7 @@ public final class Node {
      * {@code stats.clear.*}.
      */
     public StatusCode setCmap(long nowNanos, String key, CmapValue value) {
-        return request(nowNanos, new NodeInput.SetCmap(key, value), () -> {
+        return sendingRequest(nowNanos, new NodeInput.SetCmap(key, value), () -> {
             if (StatsMap.isClearKey(key)) {
                 return stats.clear(key) ? StatusCode.OK : StatusCode.NOT_SUPPORTED;
             }
@@ -524,7 +524,7 @@ public final class Node {
 
     /** Deletes a key on behalf of a client, with the same access check as {@link #setCmap}. */
     public StatusCode deleteCmap(long nowNanos, String key) {
-        return request(
+        return sendingRequest(
                 nowNanos,
                 new NodeInput.DeleteCmap(key),
                 () -> cmap.isReadOnly(key) ? StatusCode.ACCESS : cmap.delete(key));
@@ -551,6 +551,11 @@ public final class Node {
         } finally {
             recorder.handled();
         }
+    }
+
+    /** Runs a request that can send a control message, or returns {@link StatusCode#TRY_AGAIN} if too many wait. */
+    private StatusCode sendingRequest(long nowNanos, NodeInput input, Request request) {
+        return request(nowNanos, input, () -> services.gate().isControlQueueFull() ? StatusCode.TRY_AGAIN : request.run());
     }
 
     // ---- Local clients that call the services directly

@@ -124,6 +124,29 @@ final class NodeTest {
     }
 
     @Test
+    void aStalledRingRefusesRequestsInsteadOfLosingThem() {
+        InMemoryNodeNetwork network = ring(3, CryptoParameters.NONE);
+        Node node = network.station(1).node();
+        // No token arrives while the virtual time stands still.
+        long now = network.nowNanos();
+        int accepted = 0;
+        while (accepted < 1_000_000 && node.setExpectedVotes(now, 4 + accepted % 2) == StatusCode.OK) {
+            accepted++;
+        }
+        assertThat(node.setExpectedVotes(now, 3)).isEqualTo(StatusCode.TRY_AGAIN);
+        assertThat(node.setVotes(now, 1, 2)).isEqualTo(StatusCode.TRY_AGAIN);
+        assertThat(node.kill(now, 2, "Killed by a test")).isEqualTo(StatusCode.TRY_AGAIN);
+
+        network.run(5_000);
+
+        for (InMemoryNodeNetwork.TestNode station : network.stations) {
+            assertThat(Objects.requireNonNull(station.node().quorumStatus().votes()).highestExpected())
+                    .isEqualTo(4 + (accepted - 1) % 2);
+        }
+        assertThat(node.setExpectedVotes(network.nowNanos(), 3)).isEqualTo(StatusCode.OK);
+    }
+
+    @Test
     void administrationReachesTheWholeRing() {
         InMemoryNodeNetwork network = ring(3, CryptoParameters.NONE);
         assertThat(network.station(1).node().setExpectedVotes(network.nowNanos(), 4))

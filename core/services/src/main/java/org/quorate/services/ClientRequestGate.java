@@ -38,10 +38,15 @@ public final class ClientRequestGate implements ClientFlowControl {
             return StatusCode.INVALID_PARAM;
         }
         if (!service.needsFlowControl(function)) {
-            return StatusCode.OK;
+            return isControlQueueFull() && service.canSendWithoutFlowControl(function) ? StatusCode.TRY_AGAIN : StatusCode.OK;
         }
         boolean mayRun = !inSync && !channel.isBacklogged() && sender.hasRoomFor(requestBytes);
         return mayRun ? StatusCode.OK : StatusCode.TRY_AGAIN;
+    }
+
+    /** Returns whether requests that can send a control message must get {@link StatusCode#TRY_AGAIN}. */
+    public boolean isControlQueueFull() {
+        return channel.isFull();
     }
 
     @Override

@@ -18,6 +18,10 @@ class ClientRequestGateTest {
     private static final int CPG_MCAST = 2;
     private static final int CPG_JOIN = 0;
     private static final int CPG_LOCAL_GET = 5;
+    private static final int CMAP_SET = 0;
+    private static final int CMAP_GET = 2;
+    private static final int SET_EXPECTED = 1;
+    private static final int DEVICE_POLL = 8;
 
     /** A ring whose queue has as much room as the test says. */
     private static final class Ring implements OrderedSender {
@@ -96,6 +100,25 @@ class ClientRequestGateTest {
         channel.onTokenSent();
         assertThat(ring.sent).hasSize(1);
         assertThat(join()).isEqualTo(StatusCode.OK);
+    }
+
+    @Test
+    void aFullControlQueueRefusesChangesButLosesNoMessage() {
+        ring.room = 0;
+        for (int waiting = 0; waiting < 5_000; waiting++) {
+            StatusCode expected = waiting < 4_096 ? StatusCode.OK : StatusCode.TRY_AGAIN;
+            assertThat(gate.permission(ServiceId.VOTEQUORUM, SET_EXPECTED, 24)).isEqualTo(expected);
+            assertThat(gate.permission(ServiceId.CMAP, CMAP_SET, 300)).isEqualTo(expected);
+            channel.send(ServiceId.VOTEQUORUM, 0, new byte[32]);
+        }
+        assertThat(gate.permission(ServiceId.VOTEQUORUM, DEVICE_POLL, 300)).isEqualTo(StatusCode.OK);
+        assertThat(gate.permission(ServiceId.CMAP, CMAP_GET, 300)).isEqualTo(StatusCode.OK);
+
+        ring.room = 100_000;
+        channel.onTokenSent();
+
+        assertThat(ring.sent).hasSize(5_000);
+        assertThat(gate.permission(ServiceId.VOTEQUORUM, SET_EXPECTED, 24)).isEqualTo(StatusCode.OK);
     }
 
     @Test

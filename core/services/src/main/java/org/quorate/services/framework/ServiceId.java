@@ -77,7 +77,24 @@ public enum ServiceId {
      * corosync also delays link status queries and the finalization of a cpg client, although they need neither.
      */
     public boolean needsFlowControl(int clientFunction) {
-        return clientFunction >= 0 && clientFunction < 32 && (flowControlled >>> clientFunction & 1) != 0;
+        return hasBit(flowControlled, clientFunction);
+    }
+
+    /**
+     * Returns whether a client could fill the queue of control messages by repeating the request. In cmap, these are
+     * set, delete and adjust. In votequorum, they set the expected votes, the votes, and the device's name or
+     * master_wins. The device's polls do not count: they send only if its vote changes, and must be able to withdraw it.
+     */
+    public boolean canSendWithoutFlowControl(int clientFunction) {
+        return switch (this) {
+            case CMAP -> hasBit(bits(0, 1, 3), clientFunction);
+            case VOTEQUORUM -> hasBit(bits(1, 2, 7, 9), clientFunction);
+            default -> false;
+        };
+    }
+
+    private static boolean hasBit(int bits, int function) {
+        return function >= 0 && function < Integer.SIZE && (bits >>> function & 1) != 0;
     }
 
     /** Returns the name that is used for the socket and in statistics keys. */

@@ -12,16 +12,12 @@ import org.quorate.totem.TotemGroup;
  * {@link #trySend}.
  */
 public final class ServiceMessageSender {
-    /**
-     * The queue limit, which exceeds the number of control messages that all services can have in flight. It would be
-     * reached only if requests kept coming while the ring is stalled, and by then they are refused (spec 30 §1.8).
-     */
+    /** With this many waiting messages, the requests that would add more are refused. */
     private static final int MAX_WAITING = 4096;
 
     private final OrderedSender sender;
     private final ServiceCounters counters;
     private final ArrayDeque<byte[]> waiting = new ArrayDeque<>();
-    private long overflows;
 
     public ServiceMessageSender(OrderedSender sender, ServiceCounters counters) {
         this.sender = sender;
@@ -32,10 +28,6 @@ public final class ServiceMessageSender {
     public void send(ServiceId service, int function, byte[] message) {
         counters.countSent(service, function);
         if (waiting.isEmpty() && sender.send(TotemGroup.SERVICES, message)) {
-            return;
-        }
-        if (waiting.size() == MAX_WAITING) {
-            overflows++;
             return;
         }
         waiting.add(message);
@@ -89,6 +81,14 @@ public final class ServiceMessageSender {
         return !waiting.isEmpty();
     }
 
+    /**
+     * Returns whether the queue has reached its limit. {@link #send} still accepts messages, because the other nodes
+     * must learn of a withdrawn vote or of a client that has left.
+     */
+    public boolean isFull() {
+        return waiting.size() >= MAX_WAITING;
+    }
+
     /** Requests the token, because work is waiting for it. */
     public void requestToken() {
         sender.requestToken();
@@ -97,12 +97,5 @@ public final class ServiceMessageSender {
     /** Runs the action once every member of the ring has received what was delivered here so far. */
     public void whenSafe(Runnable action) {
         sender.whenSafe(action);
-    }
-
-    /**
-     * Returns the number of control messages that were dropped because the queue was full. It is 0 in a healthy ring.
-     */
-    public long overflows() {
-        return overflows;
     }
 }
