@@ -555,7 +555,8 @@ public final class Node {
 
     /** Runs a request that can send a control message, or returns {@link StatusCode#TRY_AGAIN} if too many wait. */
     private StatusCode sendingRequest(long nowNanos, NodeInput input, Request request) {
-        return request(nowNanos, input, () -> services.gate().isControlQueueFull() ? StatusCode.TRY_AGAIN : request.run());
+        return request(
+                nowNanos, input, () -> services.gate().isControlQueueFull() ? StatusCode.TRY_AGAIN : request.run());
     }
 
     // ---- Local clients that call the services directly

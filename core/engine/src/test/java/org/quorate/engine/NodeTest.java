@@ -140,7 +140,8 @@ final class NodeTest {
         network.run(5_000);
 
         for (InMemoryNodeNetwork.TestNode station : network.stations) {
-            assertThat(Objects.requireNonNull(station.node().quorumStatus().votes()).highestExpected())
+            assertThat(Objects.requireNonNull(station.node().quorumStatus().votes())
+                            .highestExpected())
                     .isEqualTo(4 + (accepted - 1) % 2);
         }
         assertThat(node.setExpectedVotes(network.nowNanos(), 3)).isEqualTo(StatusCode.OK);

@@ -38,7 +38,9 @@ public final class ClientRequestGate implements ClientFlowControl {
             return StatusCode.INVALID_PARAM;
         }
         if (!service.needsFlowControl(function)) {
-            return isControlQueueFull() && service.canSendWithoutFlowControl(function) ? StatusCode.TRY_AGAIN : StatusCode.OK;
+            return isControlQueueFull() && service.canSendWithoutFlowControl(function)
+                    ? StatusCode.TRY_AGAIN
+                    : StatusCode.OK;
         }
         boolean mayRun = !inSync && !channel.isBacklogged() && sender.hasRoomFor(requestBytes);
         return mayRun ? StatusCode.OK : StatusCode.TRY_AGAIN;

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "record",
         description =
                 "Save a node's flight recorder to a file for 'quorate replay'."
-                        + " The file contains no keys, but it contains the cluster's messages unless you give --without-payloads.")
+                        + " Unless you give --without-payloads, it contains the cluster's messages, which can include private keys from /etc/pve.")
 public final class RecordCommand implements Callable<Integer> {
     /** The timeout, which allows for compressing and writing a few dozen MiB. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
