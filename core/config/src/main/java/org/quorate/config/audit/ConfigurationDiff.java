@@ -2,6 +2,7 @@ package org.quorate.config.audit;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.config.Member;
+import org.quorate.config.VotingConfig;
 import org.quorate.config.error.ErrorCode;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.key.ConfigKey;
@@ -64,6 +66,7 @@ public record ConfigurationDiff(
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         warnOfVersion(before, after, !changes.isEmpty(), warnings);
+        warnOfVotes(before.draft().votes(), after.draft().votes(), warnings);
         Set<WarningIdentity> known = before.problems().stream()
                 .map(problem -> WarningIdentity.of(before, problem))
                 .collect(Collectors.toSet());
@@ -167,6 +170,20 @@ public record ConfigurationDiff(
             }
         }
         return effect;
+    }
+
+    /** A majority of the old votes is certain to overlap with a majority of the new ones only if one vote changes. */
+    private static void warnOfVotes(VotingConfig before, VotingConfig after, List<String> warnings) {
+        Map<Integer, Long> gains = new HashMap<>();
+        after.nodes().forEach(node -> gains.merge(node.id(), node.votes(), Long::sum));
+        before.nodes().forEach(node -> gains.merge(node.id(), -node.votes(), Long::sum));
+        long changed = gains.values().stream().mapToLong(Math::abs).sum()
+                + Math.abs(after.deviceVotes() - before.deviceVotes());
+        if (changed > 1) {
+            warnings.add(
+                    changed + " votes change at once, so nodes with the old file and nodes with the new one may form"
+                            + " two quorums (split brain): change one vote at a time, or use pvecm");
+        }
     }
 
     private static void warnOfVersion(

@@ -75,6 +75,14 @@ final class ConfigurationDiffTest {
     }
 
     @Test
+    void aChangeOfSeveralVotesGetsAWarningEvenIfTheirSumStays() throws Exception {
+        String moved = edited("nodeid: 2", "nodeid: 2\nquorum_votes: 0", "nodeid: 3", "nodeid: 3\nquorum_votes: 2");
+
+        assertThat(diff(SampleConfigurations.GOOD, moved).warnings())
+                .anyMatch(warning -> warning.startsWith("2 votes change at once"));
+    }
+
+    @Test
     void anotherKeyIsToldButNotShown() throws Exception {
         ConfigurationDiff diff = diff(
                 edited("secauth: on", "secauth: on\nkey: " + "hush".repeat(40)),
