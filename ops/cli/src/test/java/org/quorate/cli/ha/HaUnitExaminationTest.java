@@ -25,6 +25,13 @@ class HaUnitExaminationTest {
     }
 
     @Test
+    void aForcedPauseComesWithItsHazard() {
+        cluster.units = (_, _) -> report(Confinement.Level.CONFINED, Map.of());
+
+        assertThat(cluster.run(ADD + " --on-isolation freeze").err()).contains("ExecStopPost= can then run");
+    }
+
+    @Test
     void theLeastConfinedNodeDecides() throws IOException {
         cluster.units = (node, _) ->
                 report(node.equals("node3") ? Confinement.Level.DELEGATED : Confinement.Level.CONFINED, Map.of());

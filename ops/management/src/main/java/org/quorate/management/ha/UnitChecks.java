@@ -148,8 +148,12 @@ record UnitChecks(HaFiles files, HaHost host) {
             }
             return "reset, because " + reason + '.';
         }
-        if (chosen == OnIsolation.RESET || chosen == OnIsolation.FREEZE) {
-            return chosen.word() + ", because on-isolation says so.";
+        if (chosen == OnIsolation.RESET) {
+            return "reset, because on-isolation says so.";
+        }
+        if (chosen == OnIsolation.FREEZE) {
+            return "freeze, because on-isolation says so. The unit's ExecStopPost= can then run while a new instance is live,"
+                    + " so it must not touch anything shared.";
         }
         String action = chosen == OnIsolation.AUTO ? "pause or kill" : "kill";
         return level == Confinement.Level.CONFINED
