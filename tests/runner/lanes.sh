@@ -61,6 +61,8 @@ set_test_command() {
     # jar:jar leaves the jars as they are, and only tells Maven where they are.
     command=(mvn "${maven_options[@]}" -pl "$2" -am jar:jar surefire:test "-Dtest=$3" "-Dgroups=$4" -DexcludedTestGroups=
         "-DtempDir=surefire-$1" -Dsurefire.failIfNoSpecifiedTests=false)
+    # 64 simulated nodes and their checkers outgrow the heap that pom.xml gives to tests. Only this variable overrides the command line.
+    [[ $3 != *LargeStackTest* ]] || command=(env _JAVA_OPTIONS=-Xmx3g "${command[@]}")
 }
 
 # Runs the lane $1 with the niceness $2 in $3 JVMs: the selected tests with the tag expression $4, of the modules that match $5.
