@@ -127,7 +127,7 @@ final class NodeTest {
     void aStalledRingRefusesRequestsInsteadOfLosingThem() {
         InMemoryNodeNetwork network = ring(3, CryptoParameters.NONE);
         Node node = network.station(1).node();
-        // No token arrives while the virtual time stands still.
+        // No token arrives, because the virtual clock does not advance.
         long now = network.nowNanos();
         int accepted = 0;
         while (accepted < 1_000_000 && node.setExpectedVotes(now, 4 + accepted % 2) == StatusCode.OK) {
