@@ -153,6 +153,7 @@ begin_interval() {
 
 has_room_for() {
     local busy all
+    [ "${shard_load[$1]}" != alone ] || [ $computing -eq 0 ] || return 1
     [ $used_slots -gt 0 ] || return 0
     [ $((SECONDS - interval_start)) -ge $CALM_SECONDS ] || return 1
     read -r busy all <<<"$(cpu_ticks)"
@@ -178,6 +179,15 @@ choose_next() {
     done
 }
 
+# Succeeds if a shard runs alone, or is the next to start. With autogroups, even a shard that only computes would distort its times.
+is_machine_reserved() {
+    local name
+    for name in "${!pid_of[@]}" "${real_queue[@]:0:1}"; do
+        [ "${shard_load[$name]}" != alone ] || return 0
+    done
+    return 1
+}
+
 start_what_fits() {
     local next compute_limit=$CORES
     if [ ${#real_queue[@]} -gt 0 ] && choose_next && has_room_for "${real_queue[next]}"; then
@@ -185,7 +195,7 @@ start_what_fits() {
         real_queue=("${real_queue[@]:0:next}" "${real_queue[@]:next+1}")
     fi
     [ $used_slots -eq 0 ] || compute_limit=$((CORES / 2))
-    if [ ${#compute_queue[@]} -gt 0 ] && [ $computing -lt "$compute_limit" ]; then
+    if [ ${#compute_queue[@]} -gt 0 ] && [ $computing -lt "$compute_limit" ] && ! is_machine_reserved; then
         start_shard "${compute_queue[0]}"
         compute_queue=("${compute_queue[@]:1}")
     fi

@@ -219,6 +219,19 @@ class SoakRunnerTest {
     }
 
     @Test
+    void noShardComputesBesideOneThatRunsAlone() {
+        String script = """
+                . tests/runner/ledger.sh; . tests/runner/soak.sh
+                declare -A shard_load=([a]=alone [c]=compute [d]=compute); CORES=4
+                start_shard() { echo "$1 starts"; pid_of[$1]=1; }
+                real_queue=(a) compute_queue=(d) pid_of[c]=1 computing=1; start_what_fits
+                echo c ends; pid_of=() computing=0; start_what_fits; start_what_fits
+                echo a ends; pid_of=(); start_what_fits""";
+
+        assertThat(project.output(script).lines()).containsExactly("c ends", "a starts", "a ends", "d starts");
+    }
+
+    @Test
     void noShardStartsBesideOneThatIsStillLaunching() {
         String script = """
                 . tests/runner/ledger.sh; . tests/runner/soak.sh
