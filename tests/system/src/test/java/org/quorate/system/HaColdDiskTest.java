@@ -58,7 +58,8 @@ class HaColdDiskTest extends HaLeaseTestBase {
         // The first machine keeps its quorum and its lease only if the second one goes on voting.
         disk.dropCaches();
         assertRecovered("power loss while another machine's disk hangs", three, () -> {
-            Duration stall = Duration.ofSeconds(25);
+            // After 30 s without progress of its manager, the guard also runs systemctl to inspect the services.
+            Duration stall = Duration.ofSeconds(40);
             disk.hang(stall);
             three.pullThePlug();
             Deadline.in(stall.minusSeconds(5)).elapse();
