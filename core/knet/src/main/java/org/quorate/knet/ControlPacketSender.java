@@ -37,6 +37,7 @@ final class ControlPacketSender {
 
     /** Sends a ping and returns its size on the wire, in bytes. */
     int ping(Link link, long nowNanos, int seq, boolean timed) {
+        link.host.firstPingNanos = Math.min(link.host.firstPingNanos, nowNanos);
         PingPacket.encode(clear, MARGIN, localNodeId, link.id, nowNanos, seq, timed);
         if (link.host.lease.isGrantor) {
             PingPacket.encodeRequest(clear, MARGIN, nowNanos, PingLeaseRole.RENEWAL);

@@ -27,6 +27,9 @@ public final class KnetHost {
     /** Whether links were added, removed or given another priority, so that the best one must be chosen again. */
     boolean linksChanged;
 
+    /** When this process first pinged the host. */
+    long firstPingNanos = Long.MAX_VALUE;
+
     /** Whether the host has answered a ping of this process. */
     boolean hasAnswered;
 

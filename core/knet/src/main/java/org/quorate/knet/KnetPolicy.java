@@ -16,6 +16,11 @@ public interface KnetPolicy {
         return true;
     }
 
+    /** Returns whether pongs are ignored that answer the pings of this node's previous process. */
+    default boolean ignoresPongsForPredecessor() {
+        return true;
+    }
+
     /** Returns whether, with {@code fast_recovery}, a packet that the local firewall refuses counts as lost, not as too big. */
     default boolean treatsFirewallErrorAsLoss() {
         return true;

@@ -50,6 +50,7 @@ final class KnetReceiver {
     private final LinkProber linkProber;
     private final FailureDetector detector;
     private final boolean reassemblesLateMessages;
+    private final boolean ignoresPongsForPredecessor;
     private final LinkSelector selection;
     private final ControlPacketSender control;
     private final MembershipLeases leases;
@@ -88,6 +89,7 @@ final class KnetReceiver {
         this.linkProber = linkProber;
         this.detector = linkProber.detector();
         this.reassemblesLateMessages = policy.reassemblesLateMessages();
+        this.ignoresPongsForPredecessor = policy.ignoresPongsForPredecessor();
         this.selection = selection;
         this.control = control;
         this.leases = leases;
@@ -226,11 +228,16 @@ final class KnetReceiver {
     }
 
     private void onPong(Link link, byte[] packet, int offset, int length) {
-        if (ping.decode(packet, offset, length)) {
-            link.statistics.pong.received(length);
-            heartbeat.onPong(link, ping);
-            leases.onPong(link.host, ping);
+        if (!ping.decode(packet, offset, length)) {
+            return;
         }
+        link.statistics.pong.received(length);
+        if (ignoresPongsForPredecessor && heartbeat.isForPredecessor(link.host, ping)) {
+            debug("rx: Host %d answers a ping of an earlier process. Discarding packet.", link.host.id);
+            return;
+        }
+        heartbeat.onPong(link, ping);
+        leases.onPong(link.host, ping);
     }
 
     private void onProbe(Link link, byte[] packet, int offset, int length) {

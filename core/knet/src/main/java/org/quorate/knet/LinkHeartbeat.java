@@ -144,6 +144,16 @@ final class LinkHeartbeat {
         }
     }
 
+    /**
+     * Returns whether a host that has not yet answered this process answers an earlier one, as it does after a stall.
+     * Such a pong must not count, because the host may not know of the restart ({@link LinkProber#announcedSeq}). Each
+     * process has a clock of its own, so the timestamp can also lie in the future.
+     */
+    boolean isForPredecessor(KnetHost host, PingPacket pong) {
+        long sentNanos = pong.timestampNanos();
+        return !host.hasAnswered && (sentNanos < host.firstPingNanos || sentNanos > timers.nowNanos());
+    }
+
     /** Handles a pong. The checks run in the same order as in kronosnet (spec 10 §8.3). */
     void onPong(Link link, PingPacket pong) {
         long now = timers.nowNanos();

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.IpAddress;
 import org.quorate.base.wire.Endian;
 import org.quorate.config.CryptoParameters;
@@ -14,6 +16,7 @@ import org.quorate.config.KnetParameters;
 import org.quorate.config.LinkMode;
 import org.quorate.knet.VirtualNetwork.Node;
 import org.quorate.knet.packet.PacketHeader;
+import org.quorate.knet.packet.PingPacket;
 
 /** Tests the links between two instances in virtual time, with the scenarios of spec 10 §8 to §10. */
 final class LinksTest {
@@ -263,6 +266,26 @@ final class LinksTest {
         byte[] first = restarted.send(0, 100, 77);
         network.runMillis(1);
         assertThat(a.messages).hasSize(6).last().isEqualTo(first);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-300, 3_600_000})
+    void aPongForThePreviousProcessIsNoAnswer(long offsetMillis) {
+        Node restarted = network.add(2, clear(1), VirtualNetwork.members(2, 1));
+        network.runMillis(250);
+        byte[] ping = new byte[PingPacket.BYTES];
+        byte[] pong = new byte[PingPacket.BYTES];
+        PingPacket.encode(ping, 0, 2, 0, network.nowNanos + offsetMillis * VirtualNetwork.MILLI, 17, true);
+        PingPacket.encodePong(pong, 0, 1, ping, 0);
+
+        for (int i = 0; i < 5; i++) {
+            restarted.knet.onDatagram(0, VirtualNetwork.address(1, 0), 5405, pong, 0, pong.length);
+        }
+
+        assertThat(restarted.events).doesNotContain("host 1 reachable");
+        assertThat(restarted.lines)
+                .filteredOn(line -> line.contains("an earlier process"))
+                .hasSize(5);
     }
 
     @Test

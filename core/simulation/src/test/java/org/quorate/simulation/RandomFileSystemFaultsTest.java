@@ -80,6 +80,33 @@ class RandomFileSystemFaultsTest {
         assertThatCode(run::run).doesNotThrowAnyException();
     }
 
+    /** The paused node answers the pings of the killed process before it has received one of its successor. */
+    @Test
+    void aNodeThatRestartsDuringThePauseOfAnotherRejoins() throws ScenarioSyntaxException {
+        ScenarioRun run = new ScenarioRun(ScenarioParser.parse("""
+                nodes 3
+                links 1
+                crypto none none
+                totem token: 1000
+                files 1
+                traffic none
+                seed -6563630691151674286
+                duration 52226ms
+
+                at 9936ms leave 3
+                at 13431ms kill 1
+                at 17669ms start 3
+                at 17669ms files 3 stopped
+                at 42438ms start 1
+                at 49343ms pause 1
+                at 51867ms kill 3
+                at 52086ms start 3
+                at 52226ms repair
+                """));
+
+        assertThatCode(run::run).doesNotThrowAnyException();
+    }
+
     @Test
     void aSeedGivesTheSameRunAgainAndItsWorkersGetSomethingDone() {
         Scenario scenario = RandomScenario.withFiles(1, 6);

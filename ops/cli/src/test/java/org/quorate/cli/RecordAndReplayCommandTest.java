@@ -154,7 +154,7 @@ final class RecordAndReplayCommandTest {
         List<Path> before = inStateDirectory(daemon);
         assertThat(Main.execute("record", "--without-payloads", "--socket", socket(), file("b.rec")))
                 .isEqualTo(ExitCode.OK);
-        assertThat(plain(Path.of(file("b.rec")))).doesNotContain(SAID).contains("group", "quorate recording B");
+        assertThat(plain(Path.of(file("b.rec")))).doesNotContain(SAID).contains("group", "quorate recording 2.12");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(Path.of(file("b.rec")))))
                 .isEqualTo("rw-------");
         assertThat(inStateDirectory(daemon)).as("nothing with payloads stays").isEqualTo(before);

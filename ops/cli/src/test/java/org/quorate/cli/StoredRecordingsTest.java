@@ -30,8 +30,7 @@ final class StoredRecordingsTest {
         "3, e3458d7/lingering-token.rec, A new membership",
         "3, e3458d7/icmp-eviction.rec, node 3 is gone: its machine refuses packets",
         "9, 2fd675ec/reload.rec, reload",
-        "9, 5ef074ef/writes-and-crash.rec, Members left: 3",
-        "B, 9ccd5b73/writes-and-crash.rec, Members left: 3"
+        "9, 5ef074ef/writes-and-crash.rec, Members left: 3"
     })
     void theLayoutOfAReleaseReplaysBitForBit(String layout, String name, String event) {
         Path file = STORED.resolve(name);
@@ -47,7 +46,8 @@ final class StoredRecordingsTest {
         "6, a8f54a5c/unanswered-pings.rec",
         "7, cc0ed44c/second-commit.rec",
         "8, 318791b3/two-writers.rec",
-        "A, edc0d495/multicast-acks.rec"
+        "A, edc0d495/multicast-acks.rec",
+        "B, 9ccd5b73/writes-and-crash.rec"
     })
     void theLayoutOfADevelopmentBuildIsShown(String layout, String name) {
         assertThat(Main.execute("replay", STORED.resolve(name).toString(), "--step"))

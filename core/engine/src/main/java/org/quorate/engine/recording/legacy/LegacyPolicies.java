@@ -41,6 +41,11 @@ public final class LegacyPolicies {
         public boolean reassemblesLateMessages() {
             return false;
         }
+
+        @Override
+        public boolean ignoresPongsForPredecessor() {
+            return false;
+        }
     }
 
     /** What the first two releases have in common. */
