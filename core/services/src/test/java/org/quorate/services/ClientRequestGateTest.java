@@ -2,16 +2,13 @@ package org.quorate.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.base.StatusCode;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.services.framework.ServiceCounters;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.services.framework.ServiceMessageSender;
-import org.quorate.totem.OrderedSender;
-import org.quorate.totem.TotemGroup;
+import org.quorate.services.virtual.LimitedRing;
 
 /** Tests which client requests have to wait and which are invalid (spec 30 §1.8). */
 class ClientRequestGateTest {
@@ -22,44 +19,9 @@ class ClientRequestGateTest {
     private static final int CMAP_GET = 2;
     private static final int SET_EXPECTED = 1;
     private static final int DEVICE_POLL = 8;
+    private static final int MASTER_WINS = 9;
 
-    /** A ring whose queue has as much room as the test says. */
-    private static final class Ring implements OrderedSender {
-        private final List<byte[]> sent = new ArrayList<>();
-        private int room = 100_000;
-
-        @Override
-        public boolean send(TotemGroup group, byte[] header, byte[] payload, int payloadOffset, int payloadLength) {
-            if (!hasRoomFor(header.length + payloadLength)) {
-                return false;
-            }
-            sent.add(header);
-            return true;
-        }
-
-        @Override
-        public boolean hasRoomFor(int bytes) {
-            return bytes <= room;
-        }
-
-        @Override
-        public void synchronizationComplete() {}
-
-        @Override
-        public void requestToken() {}
-
-        @Override
-        public void whenSafe(Runnable action) {
-            throw new UnsupportedOperationException("no test needs it");
-        }
-
-        @Override
-        public int messageSizeLimit() {
-            return 1_000_000;
-        }
-    }
-
-    private final Ring ring = new Ring();
+    private final LimitedRing ring = new LimitedRing();
     private final ServiceMessageSender channel = new ServiceMessageSender(ring, new ServiceCounters(new Cmap()));
     private final ClientRequestGate gate = new ClientRequestGate(ring, channel);
 
@@ -112,6 +74,7 @@ class ClientRequestGateTest {
             channel.send(ServiceId.VOTEQUORUM, 0, new byte[32]);
         }
         assertThat(gate.permission(ServiceId.VOTEQUORUM, DEVICE_POLL, 300)).isEqualTo(StatusCode.OK);
+        assertThat(gate.permission(ServiceId.VOTEQUORUM, MASTER_WINS, 300)).isEqualTo(StatusCode.OK);
         assertThat(gate.permission(ServiceId.CMAP, CMAP_GET, 300)).isEqualTo(StatusCode.OK);
 
         ring.room = 100_000;

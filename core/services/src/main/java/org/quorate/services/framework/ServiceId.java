@@ -82,13 +82,13 @@ public enum ServiceId {
 
     /**
      * Returns whether a client could fill the queue of control messages by repeating the request. In cmap, these are
-     * set, delete and adjust. In votequorum, they set the expected votes, the votes, and the device's name or
-     * master_wins. The device's polls do not count: they send only if its vote changes, and must be able to withdraw it.
+     * set, delete and adjust. In votequorum, they set the expected votes, the votes, and the device's name. The quorum
+     * device limits polls and master_wins itself, because a withdrawal must always get through.
      */
     public boolean canSendWithoutFlowControl(int clientFunction) {
         return switch (this) {
             case CMAP -> hasBit(bits(0, 1, 3), clientFunction);
-            case VOTEQUORUM -> hasBit(bits(1, 2, 7, 9), clientFunction);
+            case VOTEQUORUM -> hasBit(bits(1, 2, 7), clientFunction);
             default -> false;
         };
     }

@@ -147,7 +147,8 @@ public final class QuorumDevice {
      * @param polledRingId the ring to which the device's decision applies; the poll is ignored unless this is the ring
      *     of the latest synchronisation
      * @return {@link StatusCode#OK}, {@link StatusCode#ACCESS}, {@link StatusCode#NOT_EXIST},
-     *     {@link StatusCode#MESSAGE_ERROR} (wrong ring) or {@link StatusCode#INVALID_PARAM} (wrong name)
+     *     {@link StatusCode#MESSAGE_ERROR} (wrong ring, or no room to announce a new vote or a revived device) or
+     *     {@link StatusCode#INVALID_PARAM} (wrong name)
      */
     public StatusCode poll(String registeredName, boolean castVote, RingId polledRingId) {
         StatusCode refused = refusal();
@@ -163,6 +164,13 @@ public final class QuorumDevice {
             return StatusCode.INVALID_PARAM;
         }
         NodeVotes us = nodeVoteTable.us;
+        if (mustNotSet(VotequorumNodeFlags.QDEVICE_ALIVE)
+                || (castVote && mustNotSet(VotequorumNodeFlags.QDEVICE_CAST_VOTE))) {
+            // After TRY_AGAIN, Quorate's QDevice would block and repeat a vote that may have expired meanwhile. After
+            // MESSAGE_ERROR, it and corosync-qdevice both carry on, and their next poll has the current vote.
+            log.debug("The queue of control messages is full. Ignoring poll call.");
+            return StatusCode.MESSAGE_ERROR;
+        }
         int oldFlags = us.flags;
         us.set(VotequorumNodeFlags.QDEVICE_ALIVE, true);
         us.set(VotequorumNodeFlags.QDEVICE_CAST_VOTE, castVote);
@@ -178,8 +186,8 @@ public final class QuorumDevice {
      * Sets master_wins, with which a partition is quorate regardless of its votes if the device votes for one of its
      * nodes.
      *
-     * @return {@link StatusCode#OK}, {@link StatusCode#ACCESS}, {@link StatusCode#NOT_EXIST} or
-     *     {@link StatusCode#INVALID_PARAM}
+     * @return {@link StatusCode#OK}, {@link StatusCode#ACCESS}, {@link StatusCode#NOT_EXIST},
+     *     {@link StatusCode#INVALID_PARAM} or {@link StatusCode#TRY_AGAIN} (no room to announce that it is on)
      */
     public StatusCode setMasterWins(String registeredName, boolean allow) {
         StatusCode refused = refusal();
@@ -189,6 +197,9 @@ public final class QuorumDevice {
         if (!registeredName.equals(name)) {
             return StatusCode.INVALID_PARAM;
         }
+        if (allow && mustNotSet(VotequorumNodeFlags.QDEVICE_MASTER_WINS)) {
+            return StatusCode.TRY_AGAIN;
+        }
         NodeVotes us = nodeVoteTable.us;
         int oldFlags = us.flags;
         us.set(VotequorumNodeFlags.QDEVICE_MASTER_WINS, allow);
@@ -197,6 +208,14 @@ public final class QuorumDevice {
         }
         cmap.set("runtime.votequorum.qdevice_master_wins", CmapValue.u8(allow ? 1 : 0));
         return StatusCode.OK;
+    }
+
+    /**
+     * Returns whether setting the flag would add a message to a full queue. Clearing a flag is always allowed, and can
+     * then happen only once. A device that casts its vote is alive, so a withdrawal never needs to set a flag.
+     */
+    private boolean mustNotSet(int flag) {
+        return channel.isFull() && !nodeVoteTable.us.has(flag);
     }
 
     private @Nullable StatusCode refusal() {
