@@ -93,4 +93,22 @@ final class ConfigCheckAndDiffTest {
         assertThat(Main.execute("config", "diff", old, directory + "/none")).isOne();
         assertThat(console.err()).contains("none: Can't read the file: No such file");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2, '', 0, A reload is enough.",
+        "3, '', 0, Do not apply this file",
+        "3, totem {~netmtu: 1400~}, 100, Do not apply this file",
+        "3, totem {~interface {~mcastport: 6000~}~}, 100, Do not apply this file"
+    })
+    void aDiffAdvisesAgainstChangingSeveralVotes(
+            int votes, String more, int status, String advice, @TempDir Path directory) throws IOException {
+        String quorum = "quorum {~provider: corosync_votequorum~}~";
+        Path next = Path.of(file(directory.resolve("new"), quorum + more));
+        Files.writeString(next, Files.readString(next).replace("nodeid: 3", "nodeid: 3\nquorum_votes: " + votes));
+
+        assertThat(Main.execute("config", "diff", file(directory.resolve("old"), quorum), next.toString()))
+                .isEqualTo(status);
+        assertThat(console.out().lines().toList().getLast()).startsWith(advice);
+    }
 }

@@ -29,12 +29,14 @@ import org.quorate.config.reading.ReloadResult;
  *
  * @param effect the combined effect of all changes
  * @param refusals the reasons why running nodes reject the new file, as found by the engine's own reload code
+ * @param risksSplitBrain whether nodes with the old file and nodes with the new one may form two quorums
  */
 public record ConfigurationDiff(
         List<ConfigurationKeyChange> changes,
         ConfigurationKeyChange.Effect effect,
         List<String> refusals,
-        List<String> warnings) {
+        List<String> warnings,
+        boolean risksSplitBrain) {
     private static final String SECRET = "(secret)";
 
     /** Thrown if one of the files has an error that prevents a node from starting. */
@@ -66,7 +68,14 @@ public record ConfigurationDiff(
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         warnOfVersion(before, after, !changes.isEmpty(), warnings);
-        warnOfVotes(before.draft().votes(), after.draft().votes(), warnings);
+        long changedVotes = changedVotes(before.draft().votes(), after.draft().votes());
+        // A majority of the old votes is certain to overlap with a majority of the new ones only if one vote changes.
+        boolean risksSplitBrain = changedVotes > 1;
+        if (risksSplitBrain) {
+            warnings.add(changedVotes
+                    + " votes change at once, so nodes with the old file and nodes with the new one may form"
+                    + " two quorums (split brain): change one vote at a time, or use pvecm");
+        }
         Set<WarningIdentity> known = before.problems().stream()
                 .map(problem -> WarningIdentity.of(before, problem))
                 .collect(Collectors.toSet());
@@ -74,7 +83,7 @@ public record ConfigurationDiff(
                 .filter(problem -> !known.contains(WarningIdentity.of(after, problem)))
                 .forEach(problem -> warnings.add(problem.place() + ": " + problem.what()));
         return new ConfigurationDiff(
-                changes, effect, refusals.stream().distinct().toList(), List.copyOf(warnings));
+                changes, effect, refusals.stream().distinct().toList(), List.copyOf(warnings), risksSplitBrain);
     }
 
     /** The part of a warning that stays the same when lines are inserted or nodes are reordered. */
@@ -172,18 +181,12 @@ public record ConfigurationDiff(
         return effect;
     }
 
-    /** A majority of the old votes is certain to overlap with a majority of the new ones only if one vote changes. */
-    private static void warnOfVotes(VotingConfig before, VotingConfig after, List<String> warnings) {
+    private static long changedVotes(VotingConfig before, VotingConfig after) {
         Map<Integer, Long> gains = new HashMap<>();
         after.nodes().forEach(node -> gains.merge(node.id(), node.votes(), Long::sum));
         before.nodes().forEach(node -> gains.merge(node.id(), -node.votes(), Long::sum));
-        long changed = gains.values().stream().mapToLong(Math::abs).sum()
+        return gains.values().stream().mapToLong(Math::abs).sum()
                 + Math.abs(after.deviceVotes() - before.deviceVotes());
-        if (changed > 1) {
-            warnings.add(
-                    changed + " votes change at once, so nodes with the old file and nodes with the new one may form"
-                            + " two quorums (split brain): change one vote at a time, or use pvecm");
-        }
     }
 
     private static void warnOfVersion(

@@ -27,7 +27,8 @@ final class ConfigurationDiffTest {
                 SampleConfigurations.GOOD,
                 edited(NODE_3, "", "nodelist {\n", "nodelist {\n" + NODE_3, "secauth: on", "secauth: on\ntoken: 3000"));
         assertThat(diff)
-                .isEqualTo(new ConfigurationDiff(List.of(), ConfigurationKeyChange.Effect.NONE, List.of(), List.of()));
+                .isEqualTo(new ConfigurationDiff(
+                        List.of(), ConfigurationKeyChange.Effect.NONE, List.of(), List.of(), false));
     }
 
     @Test

@@ -14,6 +14,8 @@ import org.quorate.tools.output.JsonOutput;
 
 /** Formats the output of {@code quorate config diff}. */
 public final class ConfigDiffFormatter {
+    private static final String UNSAFE = "Do not apply this file to a running cluster: that risks a split brain.";
+
     private ConfigDiffFormatter() {}
 
     public static String text(ConfigurationDiff diff) {
@@ -37,10 +39,15 @@ public final class ConfigDiffFormatter {
         lines.add(
                 switch (diff.effect()) {
                     case NONE -> "No effective setting changes.";
-                    case RELOAD -> "A reload is enough.";
-                    case RESTART -> "A reload is not enough: do a rolling restart, one node at a time.";
+                    case RELOAD -> diff.risksSplitBrain() ? UNSAFE : "A reload is enough.";
+                    case RESTART ->
+                        diff.risksSplitBrain()
+                                ? UNSAFE
+                                : "A reload is not enough: do a rolling restart, one node at a time.";
                     case RESTART_ALL ->
-                        "A reload is not enough: stop all nodes, then start them again."
+                        (diff.risksSplitBrain()
+                                        ? UNSAFE + " Stop all nodes first."
+                                        : "A reload is not enough: stop all nodes, then start them again.")
                                 + " A node that is restarted alone cannot find the others.";
                     case REFUSED ->
                         "The reload would be refused, and nothing would change. To use this file, stop all nodes first.";
