@@ -17,6 +17,7 @@ import org.quorate.host.ApiClient;
 import org.quorate.management.ParameterFormat;
 import org.quorate.management.RequestSummary;
 import org.quorate.management.api.RequestDeclaration;
+import org.quorate.management.ha.AddressReports;
 import org.quorate.management.ha.UnitReports;
 import org.quorate.management.peer.ApiJson;
 
@@ -70,7 +71,7 @@ public final class OpenApiDocument {
         if (path.startsWith(DashboardActionHandler.PATH)) {
             return "acts";
         }
-        if (path.startsWith("/quorate/ha/") || path.equals(UnitReports.PATH)) {
+        if (path.startsWith("/quorate/ha/") || path.equals(UnitReports.PATH) || path.equals(AddressReports.PATH)) {
             return "ha";
         }
         return path.startsWith("/quorate/") ? "nodes" : "proxmox";

@@ -50,6 +50,7 @@ final class FakeHaFiles implements ClusterFileSystem, PmxcfsControl {
                 List::of,
                 new LinuxHaAgents(),
                 (_, _) -> Optional.empty(),
+                (_, _) -> false,
                 () -> "boot");
     }
 

@@ -129,6 +129,7 @@ public final class HaTarget {
                 () -> ringOf(daemon),
                 new LinuxHaAgents(),
                 (_, _) -> Optional.empty(),
+                (_, _) -> false,
                 Machine.PLAIN::bootId);
     }
 

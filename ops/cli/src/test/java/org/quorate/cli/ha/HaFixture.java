@@ -62,6 +62,7 @@ public final class HaFixture {
     Runnable duringPause = () -> {};
     Optional<String> openSharedStorage = Optional.empty();
     HaHost.UnitExaminer units = (_, _) -> Optional.empty();
+    HaHost.AddressExaminer addresses = (_, _) -> false;
     boolean isTerminal;
     boolean answersYes;
     String typedPassword = "";
@@ -227,6 +228,7 @@ public final class HaFixture {
                 () -> ring,
                 agents(),
                 units,
+                addresses,
                 () -> "boot-node1");
     }
 

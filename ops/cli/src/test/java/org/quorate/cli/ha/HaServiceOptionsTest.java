@@ -84,6 +84,27 @@ class HaServiceOptionsTest {
     }
 
     @Test
+    void theOnlyAddressOfANodeInASubnetFloatsOnlyOnANamedInterface() {
+        cluster.addresses = (node, _) -> node.equals("node3");
+
+        assertThat(cluster.refusal("add ip:10.9.0.3")).contains("is the only address of node 'node3'");
+        cluster.output("add ip:10.9.0.3 --interface eth2");
+    }
+
+    @Test
+    void aNodeThatCannotBeAskedAboutAnAddressCausesAWarning() throws IOException {
+        cluster.setMembers(true, false);
+        cluster.addresses = (_, _) -> {
+            throw new IOException("not implemented");
+        };
+
+        HaFixture.Result result = cluster.run("add ip:10.9.0.3");
+
+        assertThat(result.status()).isZero();
+        assertThat(result.err()).contains("node2, which could not be asked").doesNotContain("belong to node3");
+    }
+
+    @Test
     void aPrerequisiteCannotBeRemovedOrCloseACycleOrRuleOutAPause() {
         cluster.output("set " + DB + " --on-isolation freeze");
         cluster.output("set " + WEB + " --after " + DB + " --on-isolation freeze");

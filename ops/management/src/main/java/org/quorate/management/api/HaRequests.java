@@ -13,6 +13,7 @@ import org.quorate.management.ParameterFormat;
 import org.quorate.management.ParameterSchema;
 import org.quorate.management.RequestSummary;
 import org.quorate.management.ValidatedParameters;
+import org.quorate.management.ha.AddressReports;
 import org.quorate.management.ha.HaHost;
 import org.quorate.management.ha.HaOperations;
 import org.quorate.management.ha.HaRequest;
@@ -49,6 +50,12 @@ final class HaRequests {
                 ParameterSchema.NONE.required(
                         "name", (_, name) -> ManageableUnit.problem(name).orElse(null)),
                 (parameters, _) -> new UnitReports(managedHost).answer(parameters.text("name")));
+        table.add(
+                "GET " + AddressReports.PATH,
+                RequestSummary.object("What this node finds out about an address for 'ha-manager add'"),
+                AccessLevel.ROOT,
+                ParameterSchema.NONE.required("address", ParameterFormat.IP),
+                (parameters, _) -> new AddressReports(managedHost).answer(IpAddress.of(parameters.text("address"))));
         for (HaRequest request : HaRequest.values()) {
             // Monitors poll the queries, and would repeat each warning about a file in the journal forever.
             HaOperations operations = new HaOperations(HaHost.of(managedHost), request.isChange() ? log : _ -> {});

@@ -8,6 +8,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.quorate.base.IpAddress;
 import org.quorate.ha.HaException;
 import org.quorate.ha.spi.ClusterFileSystem;
 import org.quorate.ha.spi.HaClock;
@@ -41,6 +42,7 @@ public record HaHost(
         Ring ring,
         HaAgents agents,
         UnitExaminer units,
+        AddressExaminer addresses,
         Supplier<String> bootId) {
     /** Asks corosync for the ids of the nodes in its ring. */
     @FunctionalInterface
@@ -52,6 +54,13 @@ public record HaHost(
     public interface UnitExaminer {
         /** Returns the node's report, or nothing if systemd does not run its units. */
         Optional<UnitReport> examine(String node, String unit) throws IOException;
+    }
+
+    /** Asks a node of the cluster about an address. */
+    @FunctionalInterface
+    public interface AddressExaminer {
+        /** Returns whether the node has the address, and no other one in its subnet. */
+        boolean isOnlyInSubnet(String node, IpAddress address) throws IOException;
     }
 
     /** Returns the host of a real node. */
@@ -66,6 +75,7 @@ public record HaHost(
                 machine.ring()::members,
                 new LinuxHaAgents(),
                 new UnitReports(machine)::of,
+                new AddressReports(machine)::isOnlyInSubnet,
                 () -> bootIdOf(machine));
     }
 

@@ -86,6 +86,7 @@ public final class HaOperations {
                 host.ring(),
                 host.agents(),
                 host.units(),
+                host.addresses(),
                 host.bootId());
         return new DryRun(new HaOperations(inMemory, console).runWithoutSync(request, parameters), files.written());
     }

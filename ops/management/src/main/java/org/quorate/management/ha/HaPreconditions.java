@@ -39,6 +39,14 @@ public final class HaPreconditions {
         return false;
     }
 
+    /** Returns the names of the systemd units that HA manages, which a joining node must not run. */
+    public List<String> managedUnits() throws IOException {
+        if (!isInUse()) {
+            return List.of();
+        }
+        return new UnitReports(managedHost).managedUnits();
+    }
+
     private void check(Consumer<HaFiles> condition) throws IOException {
         if (isInUse()) {
             try {

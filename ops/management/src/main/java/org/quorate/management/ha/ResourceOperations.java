@@ -80,7 +80,7 @@ record ResourceOperations(HaFiles files, HaHost host) {
         if (ServiceIds.isUnit(sid) && ServiceIds.name(sid).contains(".")) {
             checkUnit(ServiceIds.name(sid));
         } else if (ServiceIds.isHostService(sid) && !ServiceIds.isUnit(sid)) {
-            checks.checkNew(sid, parameters);
+            checks.checkNew(sid, parameters, console);
         } else {
             checkGuest(sid);
         }

@@ -1,5 +1,6 @@
 package org.quorate.management.ha;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.conf.NodelistEntry;
@@ -29,7 +31,7 @@ record ServiceChecks(HaFiles files, HaHost host) {
     private static final String COROSYNC_CONF = "corosync.conf";
 
     /** Checks the id of a new {@code ip} or {@code ocf} resource. */
-    void checkNew(String sid, ValidatedParameters parameters) {
+    void checkNew(String sid, ValidatedParameters parameters, OperatorConsole console) {
         SectionFormat.refuseId(ServiceIds.type(sid), ServiceIds.name(sid)).ifPresent(problem -> {
             throw new HaException(problem);
         });
@@ -40,6 +42,14 @@ record ServiceChecks(HaFiles files, HaHost host) {
             throw new HaException("an ocf resource needs --agent PROVIDER:NAME, such as heartbeat:Filesystem");
         }
         requireCurrentManagers("resources of the type " + ServiceIds.type(sid));
+        // On a named interface, a floating address may well be the only one of its subnet.
+        if (ServiceIds.isAddress(sid) && !parameters.has("interface")) {
+            files.members.presence().forEach((node, isPresent) -> {
+                if (isPresent) {
+                    requireDispensable(IpAddress.of(ServiceIds.name(sid)), node, console);
+                }
+            });
+        }
     }
 
     void checkProperties(String sid, ValidatedParameters parameters) {
@@ -108,6 +118,19 @@ record ServiceChecks(HaFiles files, HaHost host) {
         ClusterMembers.file(host.files())
                 .addresses()
                 .forEach((name, text) -> requireOther(address, text, "the address", name));
+    }
+
+    /** A stop would cut the node off from the subnet, and the next start there would find no interface for the address. */
+    private void requireDispensable(IpAddress address, String node, OperatorConsole console) {
+        try {
+            HaException.require(
+                    !host.addresses().isOnlyInSubnet(node, address),
+                    address + " is the only address of node '" + node + "' in its subnet, and HA would take it away;"
+                            + " use an address that no machine has, or pass --interface if it is meant to float");
+        } catch (IOException e) {
+            console.warn("Make sure that " + address + " does not belong to " + node + ", which could not be asked: "
+                    + e.getMessage());
+        }
     }
 
     private static void requireOther(IpAddress address, String text, String role, String node) {

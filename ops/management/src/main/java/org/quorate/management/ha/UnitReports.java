@@ -19,7 +19,6 @@ import org.quorate.host.systemd.Confinement;
 import org.quorate.host.systemd.Systemctl;
 import org.quorate.host.systemd.UnitReport;
 import org.quorate.management.OperationException;
-import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.peer.PeerApiClient;
@@ -34,12 +33,8 @@ public record UnitReports(ManagedHost machine) {
         if (node.equals(machine.name())) {
             return here(unit);
         }
-        NodelistEntry peer = machine.etcPve().conf().nodes().stream()
-                .filter(entry -> entry.name().equals(node))
-                .findFirst()
-                .orElseThrow(() -> new OperationException("it is not in corosync.conf"));
-        return fromJson(new PeerApiClient(machine)
-                .call(peer, 3 * PeerApiClient.QUESTION_SECONDS, "GET", PATH, Map.of("name", unit)));
+        return fromJson(
+                new PeerApiClient(machine).ask(node, 3 * PeerApiClient.QUESTION_SECONDS, PATH, Map.of("name", unit)));
     }
 
     /** Returns the answer of the route. */
@@ -51,16 +46,21 @@ public record UnitReports(ManagedHost machine) {
         if (!machine.files().exists(StandardPaths.SYSTEMD_MARKER)) {
             return Optional.empty();
         }
+        List<String> others =
+                managedUnits().stream().filter(name -> !name.equals(unit)).toList();
+        return Optional.of(UnitReport.of(Systemctl.LOCAL, Path.of("/"), unit, others));
+    }
+
+    /** Returns the names of the units that HA manages, in their start order. */
+    List<String> managedUnits() throws IOException {
         Resources resources = HaFiles.query(HaHost.of(machine), _ -> {}, files -> files.store.readResources());
-        List<String> managed = resources.bySid().values().stream()
+        return resources.bySid().values().stream()
                 .filter(each -> each.isManaged() && ServiceIds.isUnit(each.sid()))
                 .map(Resource::sid)
                 .sorted(Comparator.comparingInt(resources.order()::depth))
                 .map(ServiceIds::name)
-                .filter(name ->
-                        !name.equals(unit) && ManageableUnit.problem(name).isEmpty())
+                .filter(name -> ManageableUnit.problem(name).isEmpty())
                 .toList();
-        return Optional.of(UnitReport.of(Systemctl.LOCAL, Path.of("/"), unit, managed));
     }
 
     static ObjectNode toJson(UnitReport report) {

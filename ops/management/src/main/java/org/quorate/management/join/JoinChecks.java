@@ -1,11 +1,14 @@
 package org.quorate.management.join;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.base.IpAddress;
 import org.quorate.host.ApiSettings;
@@ -34,6 +37,9 @@ final class JoinChecks {
     private static final long ROOM_BYTES = 32 << 20;
 
     private static final int MIN_KEY_BYTES = 128;
+
+    private static final Set<String> RUNNING_STATES =
+            Set.of("active", "activating", "deactivating", "reloading", "refreshing");
 
     private final ManagedHost managedHost;
     private final FileAccess files;
@@ -99,6 +105,9 @@ final class JoinChecks {
                 "disk",
                 StandardPaths.PMXCFS_STATE + (hasRoom ? " has enough free space" : " is full"),
                 "free " + (needed >> 20) + " MiB there");
+        for (JsonNode unit : plan.path("ha_units")) {
+            checkManagedUnit(unit.asText(), table);
+        }
         List<String> online = new ArrayList<>();
         Map<String, NetworkAccess.UdpSocket> sockets = new TreeMap<>();
         try {
@@ -139,6 +148,25 @@ final class JoinChecks {
         }
         table.report(operator);
         return online;
+    }
+
+    /** An enabled unit gets only a note, because the HA manager blocks its starts as soon as the node has joined. */
+    private void checkManagedUnit(String unit, JoinCheckReport table) throws IOException {
+        String remedy = "run 'systemctl disable --now " + unit + "' on this node";
+        if (RUNNING_STATES.contains(askSystemd("is-active", unit))) {
+            table.fail("HA services", unit + " runs on this node, but the cluster manages it", remedy);
+        } else if (askSystemd("is-enabled", unit).equals("enabled")) {
+            table.note("HA services", unit + " is enabled on this node, but the cluster manages it", remedy);
+        }
+    }
+
+    /** The exit status would count a starting unit as inactive, and a static one as enabled. */
+    private String askSystemd(String question, String unit) throws IOException {
+        byte[] state = managedHost
+                .programs()
+                .run(new byte[0], List.of("systemctl", question, "--", unit))
+                .output();
+        return new String(state, UTF_8).strip();
     }
 
     private void tryMember(

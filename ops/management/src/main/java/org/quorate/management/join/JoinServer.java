@@ -127,6 +127,7 @@ public final class JoinServer {
                     "the cluster has guests with the same ids: " + String.join(", ", taken),
                     "give the guests of the new node other ids");
         }
+        new HaPreconditions(managedHost).managedUnits().forEach(answer.putArray("ha_units")::add);
         return answer;
     }
 

@@ -35,6 +35,16 @@ public final class PeerApiClient {
                 node, ticket, tickets.csrfToken(ticket), patienceSeconds, peer -> peer.call(method, path, parameters));
     }
 
+    /** Sends a GET to the node that has this name in corosync.conf. */
+    public JsonNode ask(String node, int patienceSeconds, String path, Map<String, String> parameters)
+            throws IOException {
+        NodelistEntry peer = managedHost.etcPve().conf().nodes().stream()
+                .filter(entry -> entry.name().equals(node))
+                .findFirst()
+                .orElseThrow(() -> new OperationException("it is not in corosync.conf"));
+        return call(peer, patienceSeconds, "GET", path, parameters);
+    }
+
     /** Sends a GET with a ticket that pveproxy accepts too. */
     public JsonNode read(NodelistEntry node, String path, Map<String, String> parameters) throws IOException {
         String ticket = LoginTickets.ofCluster(managedHost)

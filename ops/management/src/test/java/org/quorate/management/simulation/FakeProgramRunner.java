@@ -25,6 +25,10 @@ record FakeProgramRunner(FakeNode node) implements ProgramRunner {
     public Subprocess.ProcessResult run(byte[] input, List<String> words) throws IOException {
         switch (words.getFirst()) {
             case "systemctl" -> {
+                String answer = node.units.answers.get(words.get(1) + ' ' + words.getLast());
+                if (answer != null) {
+                    return exit(0, answer + '\n');
+                }
                 if (words.contains("is-active") && words.contains(FakeHaManager.UNIT)) {
                     return exit(node.ha.name().isEmpty() ? 3 : 0, "");
                 }

@@ -3,7 +3,9 @@ package org.quorate.management.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
@@ -15,6 +17,9 @@ final class FakeSystemd {
     static final String DEVICE_STORE = "/etc/corosync/qdevice/net/nssdb";
 
     private static final String DEVICE_ENABLED = "/etc/systemd/corosync-qdevice.enabled";
+
+    /** What systemctl prints about units that are not simulated, by questions such as {@code is-active web.service}. */
+    final Map<String, String> answers = new HashMap<>();
 
     private final FakeNode node;
     private boolean isDeviceRunning;

@@ -15,6 +15,7 @@ import static org.quorate.management.simulation.OperationScenarios.withHaGuest;
 import static org.quorate.management.simulation.OperationScenarios.withMachine;
 import static org.quorate.management.simulation.OperationScenarios.write;
 
+import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.quorate.base.IpAddress;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.status.FencingReport;
 import org.quorate.ha.status.GuardState;
@@ -34,6 +36,7 @@ import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.store.PveStore;
 import org.quorate.management.OperationException;
 import org.quorate.management.change.ClusterLeave;
+import org.quorate.management.ha.HaHost;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.simulation.OperationScenario.Operation;
 
@@ -235,5 +238,32 @@ class HaPreconditionsTest {
                 after(withHaGuest(TWO, "b"), write("a", PveStore.MANAGER_STATUS, ManagerStatusJson.format(status))),
                 address(change -> change.remove(1)),
                 "node 'b' does not report");
+    }
+
+    @Test
+    void eachNodeReportsOnItsOwnAddresses() throws IOException {
+        HaHost.AddressExaminer examiner =
+                HaHost.of(withMachine(TWO, "c", "c", 3).node("a").inspector()).addresses();
+
+        assertThat(examiner.isOnlyInSubnet("a", IpAddress.of("10.0.2.1"))).isTrue();
+        assertThat(examiner.isOnlyInSubnet("b", IpAddress.of("10.0.2.1"))).isFalse();
+        assertThat(examiner.isOnlyInSubnet("b", IpAddress.of("10.0.2.2"))).isTrue();
+    }
+
+    @Test
+    void aNodeJoinsOnlyAfterItHasStoppedTheManagedUnits() {
+        String units = "systemd: web.service\n\nsystemd: db.service\n\tstate ignored\n";
+        FakeCluster cluster = withMachine(after(TWO, write("a", SectionFormat.UNITS.path(), units)), "c", "c", 3);
+        Map<String, String> answers = cluster.node("c").units.answers;
+        answers.put("is-active db.service", "active");
+        answers.put("is-enabled web.service", "enabled");
+        for (String state : List.of("active", "activating")) {
+            answers.put("is-active web.service", state);
+            assertRefused(cluster, add("c"), "web.service runs on this node", "disable --now web.service");
+        }
+
+        answers.put("is-active web.service", "inactive");
+        assertThat(add("c").run(cluster)).isTrue();
+        assertThat(String.join("\n", cluster.transcript)).contains("web.service is enabled on this node");
     }
 }
