@@ -167,6 +167,9 @@ public final class Node {
                 gracefulShutdown,
                 this::exit);
         services = new ServiceEngines(nodeId, cmap, addresses, timers, log, totem, host, allowsUnsafeQuorum(cmap));
+        if (!policy.keepsControlMessages()) {
+            services.dropControlMessagesWhenFull();
+        }
         if (policy.evictsPmxcfs()) {
             services.cpg().evictUnresponsivePmxcfs();
         }

@@ -41,6 +41,11 @@ public interface NodePolicy extends KnetPolicy, TotemPolicy {
         return true;
     }
 
+    /** Returns whether a full queue of control messages refuses requests instead of losing their messages. */
+    default boolean keepsControlMessages() {
+        return true;
+    }
+
     /** Returns whether the token carries the acknowledgements of pmxcfs. */
     default boolean carriesAcks() {
         return true;

@@ -400,6 +400,11 @@ public final class ServiceEngines implements TotemListener {
         return loaded.containsKey(service);
     }
 
+    /** Delegates to {@link ServiceMessageSender#dropWhenFull}. */
+    public void dropControlMessagesWhenFull() {
+        channel.dropWhenFull();
+    }
+
     /** Returns the gate that every client request has to pass. */
     public ClientRequestGate gate() {
         return gate;

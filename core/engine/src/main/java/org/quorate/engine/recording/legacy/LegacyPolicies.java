@@ -33,6 +33,11 @@ public final class LegacyPolicies {
         }
 
         @Override
+        public boolean keepsControlMessages() {
+            return false;
+        }
+
+        @Override
         public boolean evictsPmxcfs() {
             return false;
         }
