@@ -21,15 +21,34 @@ class HaClusterChangesTest extends HaLeaseTestBase {
         List<String> before = instances();
 
         one.output("pvecm create testcluster" + links(one));
+        assertAJoinerMayNotRun(UNITS.getFirst());
         two.output(add(two));
         three.output(add(three));
         assertOneCluster(one, two, three);
         assertUndisturbed(before);
     }
 
+    /** The joiner's copy only sleeps, so that the service's log has no second writer. */
+    private void assertAJoinerMayNotRun(String unit) {
+        String dropIns = "/run/systemd/system/" + unit + ".d";
+        two.output("mkdir -p " + dropIns + " && printf '[Service]\\nExecStart=\\nExecStart=sleep 600\\n' >" + dropIns
+                + "/idle.conf && systemctl daemon-reload && systemctl start " + unit);
+        assertThat(refused(two, add(two))).contains(unit + " runs on this node, but the cluster manages it");
+        two.output("systemctl stop " + unit + " && rm " + dropIns + "/idle.conf && systemctl daemon-reload");
+    }
+
     @Test
     @MachineTestStep(from = "fiveServices", to = "fiveServices")
     @Order(2)
+    void theStorageAddressOfAnotherNodeIsRefused() {
+        three.output("ip address add 10.77.9.3/24 dev eth1");
+        assertThat(refused(one, "ha-manager add ip:10.77.9.3")).contains("the only address of node '" + three + "'");
+        three.output("ip address del 10.77.9.3/24 dev eth1");
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveServices", to = "fiveServices")
+    @Order(3)
     void firewallRulesThatWouldCutANodeOffAreRefused() {
         one.output("sed 's/" + three.address(1) + "/10.77.1.33/' /etc/pve/corosync.conf >/root/old.conf");
         assertThat(refused(one, "quorate firewall --apply --yes --config /root/old.conf"))
@@ -39,7 +58,7 @@ class HaClusterChangesTest extends HaLeaseTestBase {
 
     @Test
     @MachineTestStep(from = "fiveServices", to = "fiveServices")
-    @Order(3)
+    @Order(4)
     void aRollbackStartsEachServiceOnceAndResetsNoNode() {
         one.output("quorate fs backup /root/tree.db");
         assertThat(one.output("quorate fs restore --dry-run /root/tree.db 2>&1"))
@@ -63,7 +82,7 @@ class HaClusterChangesTest extends HaLeaseTestBase {
 
     @Test
     @MachineTestStep(from = "fiveServices")
-    @Order(4)
+    @Order(5)
     void theGuardsFollowOtherLinksAndOutliveOtherKeys() {
         withAService(two);
         List<String> before = instances();
