@@ -344,10 +344,11 @@ final class RecordAndReplayCommandTest {
         assertRefusedFile(bad, "the recording is damaged between bytes ");
 
         byte[] later = whole.clone();
-        later[18] = 'C';
+        later[18] = '3';
         Files.write(bad, later);
         assertRefusedFile(
-                bad, "this is a recording of layout C, which this program cannot read: use the program that wrote it");
+                bad,
+                "this is a recording of layout 3.12, which this program cannot read: use the program that wrote it");
 
         Files.writeString(bad, "totem {\n  version: 2\n}\n");
         assertRefusedFile(bad, "this is not a Quorate recording");

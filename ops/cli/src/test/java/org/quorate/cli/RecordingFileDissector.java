@@ -1,6 +1,7 @@
 package org.quorate.cli;
 
 import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 import java.util.zip.DataFormatException;
@@ -13,22 +14,22 @@ import org.quorate.base.wire.Endian;
  * bytes.
  */
 final class RecordingFileDissector {
-    private static final int MAGIC_BYTES = 20;
     private static final int HEAD_BYTES = 9;
     private static final int SEGMENT = 2;
 
     private final byte[] file;
-    private int at = MAGIC_BYTES;
+    private int at;
 
     private RecordingFileDissector(byte[] file) {
         this.file = file;
+        this.at = new String(file, StandardCharsets.ISO_8859_1).indexOf('\n') + 1;
     }
 
     /** Returns the magic line, the origin and all inputs, decompressed. */
     static byte[] plain(byte[] file) throws DataFormatException {
         RecordingFileDissector blocks = new RecordingFileDissector(file);
         ByteArrayOutputStream all = new ByteArrayOutputStream();
-        all.write(file, 0, MAGIC_BYTES);
+        all.write(file, 0, blocks.at);
         while (blocks.at < file.length) {
             Block block = blocks.next();
             byte[] plain = block.type == SEGMENT ? block.inflate() : block.bytes;
@@ -44,7 +45,7 @@ final class RecordingFileDissector {
     static byte[] withAnotherSum(byte[] file) throws DataFormatException {
         RecordingFileDissector blocks = new RecordingFileDissector(file);
         ByteArrayOutputStream all = new ByteArrayOutputStream();
-        all.write(file, 0, MAGIC_BYTES);
+        all.write(file, 0, blocks.at);
         boolean changed = false;
         while (blocks.at < file.length) {
             Block block = blocks.next();
