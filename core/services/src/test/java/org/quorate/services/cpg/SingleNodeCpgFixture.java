@@ -2,8 +2,6 @@ package org.quorate.services.cpg;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.quorate.base.IpAddress;
 import org.quorate.base.RingId;
@@ -15,40 +13,15 @@ import org.quorate.services.framework.ClientFlowControl;
 import org.quorate.services.framework.NodeAddressLookup;
 import org.quorate.services.framework.ServiceCounters;
 import org.quorate.services.framework.ServiceMessageSender;
-import org.quorate.totem.OrderedSender;
-import org.quorate.totem.TotemGroup;
+import org.quorate.services.virtual.LimitedRing;
 
 /** Runs the cpg service of node 5 without a ring. The test decides what is delivered, and sees what is sent. */
 final class SingleNodeCpgFixture {
     static final int NODE = 5;
     static final int[] ALONE = {NODE};
 
-    final List<byte[]> sent = new ArrayList<>();
-    private final OrderedSender ring = new OrderedSender() {
-        @Override
-        public boolean send(TotemGroup group, byte[] header, byte[] payload, int payloadOffset, int payloadLength) {
-            byte[] message = Arrays.copyOf(header, header.length + payloadLength);
-            System.arraycopy(payload, payloadOffset, message, header.length, payloadLength);
-            sent.add(message);
-            return true;
-        }
-
-        @Override
-        public boolean hasRoomFor(int bytes) {
-            return true;
-        }
-
-        @Override
-        public void synchronizationComplete() {}
-
-        @Override
-        public void requestToken() {}
-
-        @Override
-        public void whenSafe(Runnable action) {
-            throw new UnsupportedOperationException("no test needs it");
-        }
-    };
+    private final LimitedRing ring = new LimitedRing();
+    final List<byte[]> sent = ring.sent;
     private final NodeAddressLookup nobody = new NodeAddressLookup() {
         @Override
         public String addressText(int nodeId) {
@@ -84,6 +57,7 @@ final class SingleNodeCpgFixture {
 
     /** Runs the first round, with this node as the only member. */
     SingleNodeCpgFixture() {
+        ring.room = Integer.MAX_VALUE;
         service.syncInit(new int[0], ALONE, new RingId(NODE, 4));
         tellDownList(NODE);
         service.syncActivate();

@@ -1,6 +1,7 @@
 package org.quorate.services.virtual;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.quorate.totem.OrderedSender;
 import org.quorate.totem.TotemGroup;
@@ -15,7 +16,9 @@ public final class LimitedRing implements OrderedSender {
         if (!hasRoomFor(header.length + payloadLength)) {
             return false;
         }
-        sent.add(header);
+        byte[] message = Arrays.copyOf(header, header.length + payloadLength);
+        System.arraycopy(payload, payloadOffset, message, header.length, payloadLength);
+        sent.add(message);
         return true;
     }
 
