@@ -99,6 +99,37 @@ class MutationTest {
                 .isEmpty();
     }
 
+    /** NoSplitBrain excuses a node that waits for its dead QDevice, but only for the device's {@code sync_timeout}. */
+    @Test
+    void aWaitForTheDeviceIsExcusedOnlyUntilItsTimeout(@TempDir Path work) throws Exception {
+        Mutation longWait = new Mutation(
+                "device-awaited-too-long",
+                "a new ring waits for the QDevice for twice its sync_timeout",
+                Path.of("core/services/src/main/java/org/quorate/services/votequorum/QuorumDevice.java"),
+                List.of(new Mutation.Change(
+                        "timer.start(settings.deviceSyncTimeoutMs", "timer.start(2L * settings.deviceSyncTimeoutMs")),
+                Runs.of(List.of()),
+                List.of("""
+                        nodes 2
+                        traffic none
+                        totem token: 1000
+                        quorum device.model: net
+                        quorum device.votes: 1
+                        quorum device.sync_timeout: 60000
+                        quorum device.net.host: first
+                        quorum device.net.algorithm: ffsplit
+                        at 40s device 1 lost
+                        at 40s partition 1 | 2
+                        at 95s check quorate 1,2
+                        duration 150s
+                        """));
+        assertCorePassesScenario(longWait);
+
+        UnaryOperator<String> mutant = loadScripts(MutantCompiler.compile(longWait, Path.of("../.."), work));
+
+        assertThat(MutantScript.firstFound(mutant, longWait.scripts())).contains("NoSplitBrain");
+    }
+
     @Test
     void theLoaderItselfBreaksNothing() throws Exception {
         assertThat(load(Map.of(), MutantRun.class).apply(FIRST_SEED)).isEmpty();
