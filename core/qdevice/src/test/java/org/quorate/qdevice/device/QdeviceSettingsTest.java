@@ -1,6 +1,7 @@
 package org.quorate.qdevice.device;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.AbstractMap;
 import java.util.HashMap;
@@ -67,6 +68,17 @@ class QdeviceSettingsTest {
         assertThat(Objects.requireNonNull(ConfigKeyRegistry.find(key)).accepts(value))
                 .as("the description")
                 .isEqualTo(verdict.equals("accepted"));
+    }
+
+    /** {@code quorate config check} reports the same rule, which its own test covers. */
+    @Test
+    void ffsplitRefusesANodeWithTwoVotes() throws InvalidSettingException {
+        values.put("nodelist.node.0.quorum_votes", "2");
+        QdeviceSettings settings = new QdeviceSettings(values, QdeviceAdvancedSettings.ofDevice());
+
+        assertThatThrownBy(() -> ConfiguredNodeList.read(new CmapSettingsReader(values), settings))
+                .isInstanceOf(InvalidSettingException.class)
+                .hasMessageEndingWith("has 2 votes!");
     }
 
     @Test
