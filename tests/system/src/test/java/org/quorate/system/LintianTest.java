@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs lintian on the Debian package. What is by design has an override, with its reason, in the package. */
 @Tag("soak")
-class LintianTest extends InteropTest {
+class LintianTest {
     private static final int LIMIT_SECONDS = 900;
 
     @Test
