@@ -283,7 +283,7 @@ final class StagedProbeRunner {
                 probeExecutor.askIf(
                         isMachine && setup.runsEngine(),
                         "the transmit queues",
-                        () -> early.await(isRingSound) ? Map.of() : TransmitQueueProbe.read(whole),
+                        () -> TransmitQueueProbe.read(isRingSound, whole),
                         Map.of()),
                 // The systemd journal is slow, so it is read early. Quorate's own event log is read last, so that it
                 // includes the events that led to the current ring.

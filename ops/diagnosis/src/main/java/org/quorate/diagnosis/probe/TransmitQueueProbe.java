@@ -3,6 +3,9 @@ package org.quorate.diagnosis.probe;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.quorate.diagnosis.fact.TextFormatting;
 
@@ -21,13 +24,42 @@ final class TransmitQueueProbe {
 
     private record Queue(String kind, String device, String sentBytes, long dropped, long waiting) {}
 
+    /** Provides the output of {@code tc -s qdisc show}. */
+    interface Counters {
+        String read() throws IOException, InterruptedException;
+    }
+
     private TransmitQueueProbe() {}
 
-    /** Returns the evidence by the name of the interface. */
-    static Map<String, String> read(ProbeDeadline deadline) throws IOException, InterruptedException {
-        String before = ProbeSubprocess.output(deadline, "tc", "-s", "qdisc", "show");
-        Thread.sleep(Math.clamp(deadline.leftMs() - READING_MS, MIN_INTERVAL_MS, INTERVAL_MS));
-        return compare(before, ProbeSubprocess.output(deadline, "tc", "-s", "qdisc", "show"));
+    /** Returns the evidence by the name of the interface, and nothing as soon as the ring is known to be sound. */
+    static Map<String, String> read(CompletableFuture<Boolean> isRingSound, ProbeDeadline deadline)
+            throws IOException, InterruptedException {
+        return read(isRingSound, deadline, () -> ProbeSubprocess.output(deadline, "tc", "-s", "qdisc", "show"));
+    }
+
+    static Map<String, String> read(CompletableFuture<Boolean> isRingSound, ProbeDeadline deadline, Counters counters)
+            throws IOException, InterruptedException {
+        // A card that does not send can block the C implementation, whose answer then never comes.
+        if (isTrueBy(isRingSound, deadline.less(INTERVAL_MS + 2 * READING_MS))) {
+            return Map.of();
+        }
+        CountDownLatch lateAllClear = new CountDownLatch(1);
+        var _ = isRingSound.thenAccept(isSound -> {
+            if (isSound) {
+                lateAllClear.countDown();
+            }
+        });
+        String before = counters.read();
+        long intervalMs = Math.clamp(deadline.leftMs() - READING_MS, MIN_INTERVAL_MS, INTERVAL_MS);
+        return lateAllClear.await(intervalMs, TimeUnit.MILLISECONDS) ? Map.of() : compare(before, counters.read());
+    }
+
+    private static boolean isTrueBy(CompletableFuture<Boolean> answer, ProbeDeadline deadline) throws IOException {
+        try {
+            return deadline.await(answer);
+        } catch (ProbeDeadline.DeadlineExceededException unanswered) {
+            return false;
+        }
     }
 
     static Map<String, String> compare(String before, String after) {

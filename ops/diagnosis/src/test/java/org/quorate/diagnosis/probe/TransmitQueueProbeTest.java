@@ -2,9 +2,16 @@ package org.quorate.diagnosis.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class TransmitQueueProbeTest {
+    private final CompletableFuture<Boolean> isRingSound = new CompletableFuture<>();
+    private final ProbeDeadline tight = ProbeDeadline.fixed(Duration.ofMillis(500));
+    private int readings;
+
     @Test
     void aQueueThatOnlyDropsOrHoldsIsStuck() {
         assertThat(TransmitQueueProbe.compare(queue(70, 3, 0), queue(70, 9, 0)).get("eno1"))
@@ -18,6 +25,33 @@ class TransmitQueueProbeTest {
         assertThat(TransmitQueueProbe.compare(queue(70, 3, 0), queue(70, 3, 1))).isEmpty();
         assertThat(TransmitQueueProbe.compare(queue(70, 3, 5), queue(900, 9, 8)))
                 .isEmpty();
+    }
+
+    @Test
+    void theQueuesAreReadAlthoughCorosyncNeverAnswers() throws IOException, InterruptedException {
+        assertThat(TransmitQueueProbe.read(isRingSound, tight, this::dropping)).containsOnlyKeys("eno1");
+    }
+
+    @Test
+    void theyAreNotReadForASoundRing() throws IOException, InterruptedException {
+        isRingSound.complete(true);
+
+        assertThat(TransmitQueueProbe.read(isRingSound, tight, this::dropping)).isEmpty();
+        assertThat(readings).isZero();
+    }
+
+    @Test
+    void aLateAnswerOfASoundRingEndsTheProbe() throws IOException, InterruptedException {
+        assertThat(TransmitQueueProbe.read(isRingSound, tight, () -> {
+                    isRingSound.complete(true);
+                    return dropping();
+                }))
+                .isEmpty();
+        assertThat(readings).isOne();
+    }
+
+    private String dropping() {
+        return queue(70, ++readings, 0);
     }
 
     private static String queue(int sentBytes, int dropped, int waiting) {

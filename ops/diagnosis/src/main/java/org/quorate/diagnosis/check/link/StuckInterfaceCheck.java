@@ -3,10 +3,13 @@ package org.quorate.diagnosis.check.link;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.diagnosis.fact.InterfaceFacts;
+import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.LinkCause;
 import org.quorate.diagnosis.finding.LinkPath;
@@ -27,20 +30,24 @@ public final class StuckInterfaceCheck extends HealthCheck {
                 exam, path -> path.isBroken() && !path.arrives() && stuck(path).isPresent())) {
             LinkPath path = paths.getFirst();
             InterfaceFacts card = stuck(path).orElseThrow();
-            LinkCause.report(
+            FindingBuilder finding = LinkCause.report(
                             exam,
                             path.from(),
                             paths,
                             card.name() + " on " + path.from() + " does not send the packets of link " + path.link())
-                    .because(card.stuckQueue())
-                    .suggestFix(
-                            "Look for transmit timeouts in the kernel log, and for pause frames at the switch port."
-                                    + " Reset or replace a card that hangs. This command shows the queue and its limit.",
-                            CommandRisk.ONLY_READS,
-                            exam.commands()
-                                    .on(
-                                            path.from().id(),
-                                            "tc -s qdisc show dev " + TextFormatting.quoted(card.name())));
+                    .because(card.stuckQueue());
+            // The C implementation stalls on such a card, also for its other links and for its clients.
+            path.from()
+                    .facts()
+                    .program(ProcessFacts.ENGINE)
+                    .filter(engine -> !engine.isQuorate())
+                    .ifPresent(
+                            _ -> finding.explains(Part.RESPONSE.of(path.from().id())));
+            finding.suggestFix(
+                    "Look for transmit timeouts in the kernel log, and for pause frames at the switch port."
+                            + " Reset or replace a card that hangs. This command shows the queue and its limit.",
+                    CommandRisk.ONLY_READS,
+                    exam.commands().on(path.from().id(), "tc -s qdisc show dev " + TextFormatting.quoted(card.name())));
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class StuckInterfaceCheckTest {
@@ -15,6 +16,25 @@ class StuckInterfaceCheckTest {
                         .first(new StuckInterfaceCheck(), Severity.WARNING)
                         .headline())
                 .isEqualTo("eth1 on pvhp2 (node 2) does not send the packets of link 1");
+    }
+
+    @Test
+    void theCardIsTheCauseIfItBlocksTheCImplementation() {
+        Finding finding = withUnresponsiveDaemon()
+                .set(2, "/programs/0/is_quorate", false)
+                .first(new StuckInterfaceCheck(), Severity.FAILURE);
+        assertThat(finding.symptoms()).extracting(Finding.Symptom::code).contains("QR-NODE-004");
+    }
+
+    @Test
+    void itDoesNotExplainThatQuoratesDaemonIsUnresponsive() {
+        assertThat(withUnresponsiveDaemon().report().findings())
+                .extracting(Finding::code)
+                .contains("QR-LINK-029", "QR-NODE-004");
+    }
+
+    private FakeClusterFacts withUnresponsiveDaemon() {
+        return cluster.out(2).echoes(2, 1, "answered", 0).late(2);
     }
 
     @Test
