@@ -6,10 +6,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
+@Timeout(60)
 class TransmitQueueProbeTest {
     private final CompletableFuture<Boolean> isRingSound = new CompletableFuture<>();
-    private final ProbeDeadline tight = ProbeDeadline.fixed(Duration.ofMillis(500));
+
+    /** Its clock does not advance, so a probe that waits for corosync until the end of this time never returns. */
+    private final ProbeDeadline tight =
+            ProbeDeadline.of(new ProbeClock(() -> 0, () -> 1), Duration.ofMillis(500), Duration.ofSeconds(60));
+
     private int readings;
 
     @Test
@@ -28,7 +34,7 @@ class TransmitQueueProbeTest {
     }
 
     @Test
-    void theQueuesAreReadAlthoughCorosyncNeverAnswers() throws IOException, InterruptedException {
+    void theQueuesAreReadInTimeAlthoughCorosyncNeverAnswers() throws IOException, InterruptedException {
         assertThat(TransmitQueueProbe.read(isRingSound, tight, this::dropping)).containsOnlyKeys("eno1");
     }
 

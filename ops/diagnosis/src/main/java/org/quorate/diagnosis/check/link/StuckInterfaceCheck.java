@@ -3,6 +3,7 @@ package org.quorate.diagnosis.check.link;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.diagnosis.fact.InterfaceFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
@@ -36,19 +37,23 @@ public final class StuckInterfaceCheck extends HealthCheck {
                             paths,
                             card.name() + " on " + path.from() + " does not send the packets of link " + path.link())
                     .because(card.stuckQueue());
-            // The C implementation stalls on such a card, also for its other links and for its clients.
-            path.from()
-                    .facts()
-                    .program(ProcessFacts.ENGINE)
-                    .filter(engine -> !engine.isQuorate())
-                    .ifPresent(
-                            _ -> finding.explains(Part.RESPONSE.of(path.from().id())));
+            if (isBlockedByCard(path.from().facts())) {
+                finding.explains(Part.RESPONSE.of(path.from().id()));
+            }
             finding.suggestFix(
                     "Look for transmit timeouts in the kernel log, and for pause frames at the switch port."
                             + " Reset or replace a card that hangs. This command shows the queue and its limit.",
                     CommandRisk.ONLY_READS,
                     exam.commands().on(path.from().id(), "tc -s qdisc show dev " + TextFormatting.quoted(card.name())));
         }
+    }
+
+    /** Unlike Quorate's daemon, the C implementation can stall on such a card, also for its other links and its clients. */
+    private static boolean isBlockedByCard(NodeFacts facts) {
+        return NodeFacts.LATE.equals(facts.unknown().get(NodeFacts.RING))
+                && facts.program(ProcessFacts.ENGINE)
+                        .filter(engine -> !engine.isQuorate())
+                        .isPresent();
     }
 
     private static Optional<InterfaceFacts> stuck(LinkPath path) {

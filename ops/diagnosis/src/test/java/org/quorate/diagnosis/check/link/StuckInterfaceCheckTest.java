@@ -33,6 +33,16 @@ class StuckInterfaceCheckTest {
                 .contains("QR-LINK-029", "QR-NODE-004");
     }
 
+    @Test
+    void itDoesNotExplainAnotherLinkOfACorosyncThatAnswers() {
+        assertThat(cluster.out(2)
+                        .set(2, "/programs/0/is_quorate", false)
+                        .report()
+                        .findings())
+                .extracting(Finding::code)
+                .contains("QR-LINK-029", "QR-NODE-008");
+    }
+
     private FakeClusterFacts withUnresponsiveDaemon() {
         return cluster.out(2).echoes(2, 1, "answered", 0).late(2);
     }
