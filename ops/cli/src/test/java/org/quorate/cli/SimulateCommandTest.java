@@ -86,6 +86,21 @@ final class SimulateCommandTest {
     }
 
     @Test
+    void aUnitFailsOverBetweenNodesWithDomainNames() throws IOException {
+        StringBuilder text =
+                new StringBuilder("totem {\nversion: 2\n}\nquorum {\nprovider: corosync_votequorum\n}\nnodelist {\n");
+        for (int id = 1; id <= 3; id++) {
+            text.append("node {\nnodeid: %1$d\nname: n%1$d.example\nring0_addr: 10.0.0.%1$d\n}\n".formatted(id));
+        }
+        String config = file("corosync.conf", text + "}\n");
+        String scenario = file("plug.scn", "at 70s kill 1\nduration 230s\n");
+
+        assertThat(Main.execute("simulate", "--ha", "--config", config, "--scenario", scenario))
+                .isEqualTo(ExitCode.OK);
+        assertThat(output()).containsPattern("recover service 'systemd:.*' from fenced node 'n1.example'");
+    }
+
+    @Test
     void aScriptIsComparedWithProxmox() throws IOException {
         String scenario = file("outage.scn", "ha leases\nat 40s cut\nat 50s heal\nduration 60s\n");
 

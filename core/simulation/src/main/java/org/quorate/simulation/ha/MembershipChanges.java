@@ -64,6 +64,7 @@ public final class MembershipChanges {
             if (await(() -> !machine.hasManagers()) && edit(conf -> conf.withName(machine.nodeId(), name))) {
                 machine.rename(name);
                 operator.insist((mount, _) -> moveFiles(mount, former, name));
+                operator.onRenamed();
                 all.schedule(0, () -> machine.files().restart(true));
             }
             all.schedule(0, machine::startManagers);

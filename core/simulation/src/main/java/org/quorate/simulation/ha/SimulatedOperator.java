@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.quorate.base.RandomSource;
 import org.quorate.ha.HaException;
 import org.quorate.ha.OnIsolation;
@@ -147,6 +148,13 @@ public final class SimulatedOperator {
         }
     }
 
+    /** Updates the node names in the sections of the units. */
+    void onRenamed() {
+        if (all.services().stream().anyMatch(service -> !service.isGuest() && hasAdded(service))) {
+            configure(mount -> writeSections(mount, false));
+        }
+    }
+
     private void writeResources() {
         configure(mount -> {
             writeSections(mount, true);
@@ -168,7 +176,9 @@ public final class SimulatedOperator {
         wishes.forEach((id, isManaged) -> {
             ModelService service = all.service(id);
             if (service.isGuest() == ofGuests) {
-                text.append(section(service, isManaged));
+                text.append(sectionHead(service, isManaged))
+                        .append(ofGuests ? "" : isolationLine(service) + disabledOnLine())
+                        .append('\n');
                 if (!isManaged) {
                     all.onUnmanaged(service);
                 }
@@ -181,15 +191,24 @@ public final class SimulatedOperator {
         return guests ? "ha/resources.cfg" : "ha/quorate-resources.cfg";
     }
 
-    private static String section(ModelService service, boolean isManaged) {
-        return service.id().replace(":", ": ") + "\n\tstate " + (isManaged ? "started" : "ignored") + "\n"
-                + (service.isGuest() ? "" : isolationLine(service)) + "\n";
+    private static String sectionHead(ModelService service, boolean isManaged) {
+        return service.id().replace(":", ": ") + "\n\tstate " + (isManaged ? "started" : "ignored") + "\n";
+    }
+
+    /** No simulated unit starts at boot. Unless the master is told so, a new unit waits even for a node that is known to be off. */
+    private String disabledOnLine() {
+        // corosync.conf allows more names than the HA files, in which one such name would damage the section.
+        String names = all.machines().stream()
+                .map(HaMachine::name)
+                .filter(name -> SectionFormat.refuseId("node", name).isEmpty())
+                .collect(Collectors.joining(","));
+        return names.isEmpty() ? "" : "\tdisabled-on " + names + "\n";
     }
 
     /** Returns whether this machine's tree asks for the service to run. */
     static boolean isConfiguredAsStarted(ModelService service, HaMachine machine) {
         String text = machine.peek(fileOf(service.isGuest()));
-        return text != null && text.contains(section(service, true));
+        return text != null && text.contains(sectionHead(service, true));
     }
 
     public void migrate(String serviceId, HaMachine target) {
