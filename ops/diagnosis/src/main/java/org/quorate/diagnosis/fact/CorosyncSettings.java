@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.VotingConfig;
+import org.quorate.config.host.DefaultPaths;
 import org.quorate.config.key.TotemKeys;
 
 /** The keys of a configuration with their defaults and derived values, without secrets. */
@@ -193,6 +194,16 @@ public record CorosyncSettings(Map<String, String> values) {
     /** Returns whether a second authkey is accepted, as it is during a rotation. */
     public boolean hasSecondaryKey() {
         return !text(TotemKeys.SECONDARY_KEYFILE.path()).isEmpty();
+    }
+
+    /** Returns whether the key files are those of a phase of {@code pvecm rotate authkey}, which refuses all others. */
+    public boolean isInPvecmRotation() {
+        String standard = DefaultPaths.AUTHKEY;
+        String next = standard + ".next";
+        String primary = text(TotemKeys.KEYFILE.path());
+        String secondary = text(TotemKeys.SECONDARY_KEYFILE.path());
+        return (primary.equals(standard) && secondary.equals(next))
+                || (primary.equals(next) && secondary.equals(standard));
     }
 
     public boolean isQdeviceTlsOff() {

@@ -8,6 +8,7 @@ import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -23,21 +24,29 @@ public final class UnfinishedKeyRotationCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        List<String> names = exam.nodes().stream()
+        List<RespondingNode> nodes = exam.nodes().stream()
                 .filter(node -> node.facts().written().hasSecondaryKey())
-                .map(RespondingNode::name)
                 .toList();
         boolean isRunning = exam.nodes().stream()
                 .map(node -> node.facts().tree())
                 .filter(Objects::nonNull)
                 .anyMatch(PmxcfsFacts::changing);
-        if (!names.isEmpty() && !isRunning) {
-            exam.report(Severity.WARNING, 0, "a rotation of the authkey is not finished, so the old key still works")
-                    .because("corosync.conf sets totem.secondary_keyfile on " + TextFormatting.all(names))
-                    .suggestFix(
-                            "Repeat the rotation when all nodes are online.",
-                            new CommandRisk("the old key, which a machine needs that has missed the rotation"),
-                            "quorate pvecm rotate authkey");
+        if (nodes.isEmpty() || isRunning) {
+            return;
+        }
+        List<String> names = nodes.stream().map(RespondingNode::name).toList();
+        FindingBuilder finding = exam.report(
+                        Severity.WARNING, 0, "a rotation of the authkey is not finished, so the old key still works")
+                .because("corosync.conf sets totem.secondary_keyfile on " + TextFormatting.all(names));
+        if (nodes.stream().allMatch(node -> node.facts().written().isInPvecmRotation())) {
+            finding.suggestFix(
+                    "Repeat the rotation when all nodes are online.",
+                    new CommandRisk("the old key, which a machine needs that has missed the rotation"),
+                    "quorate pvecm rotate authkey");
+        } else {
+            finding.suggestFix(
+                    "These key files were set by hand, so pvecm cannot finish the rotation. When all nodes send with"
+                            + " the new key, remove totem.secondary_keyfile from corosync.conf.");
         }
     }
 }
