@@ -141,6 +141,11 @@ public record NodeFacts(
                 .build();
     }
 
+    /** Returns whether the probe of this part timed out although it got its share of CPU time. */
+    public boolean hasTimedOut(String part) {
+        return LATE.equals(unknown.get(part));
+    }
+
     /** Returns these facts with the result of a preflight. */
     public NodeFacts withPreflight(PreflightFacts result) {
         return with(result, unknown);

@@ -30,9 +30,7 @@ public record PreflightFacts(
      */
     public static boolean arePendingOn(NodeFacts node) {
         PreflightFacts facts = node.preflight();
-        return facts != null
-                ? facts.superseded
-                : NodeFacts.LATE.equals(node.unknown().get(NodeFacts.PREFLIGHT));
+        return facts != null ? facts.superseded : node.hasTimedOut(NodeFacts.PREFLIGHT);
     }
 
     /** Returns whether a node has no such facts only because its release does not collect them. */

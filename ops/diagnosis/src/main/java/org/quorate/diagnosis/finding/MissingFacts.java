@@ -67,7 +67,7 @@ public final class MissingFacts {
 
     /** Returns whether enough is known to act on the daemons of a node. A corosync that is known to hang cannot answer. */
     static boolean areDaemonsExamined(ClusterFacts cluster, RespondingNode node) {
-        boolean hangs = NodeFacts.LATE.equals(node.facts().unknown().get(NodeFacts.RING))
+        boolean hangs = node.facts().hasTimedOut(NodeFacts.RING)
                 && !cluster.isIn(node.id())
                 && cluster.mainRing()
                         .map(RingFacts::hasMajority)

@@ -75,6 +75,6 @@ public final class DiskFullCheck extends HealthCheck {
                 && disk.totalBytes() > 0
                 && disk.freeBytes() < FULL_BYTES
                 && node.facts().unknown().containsKey(NodeFacts.RING)
-                && !NodeFacts.LATE.equals(node.facts().unknown().get(NodeFacts.RING));
+                && !node.facts().hasTimedOut(NodeFacts.RING);
     }
 }

@@ -56,7 +56,7 @@ public final class DiskSlowCheck extends HealthCheck {
         boolean blocksFiles = facts.program(ProcessFacts.FILES)
                 .filter(files -> isMountSilent(facts) || (!files.diskStall().isEmpty() && facts.isPmxcfsOutOfGroup()))
                 .isPresent();
-        boolean blocksRing = NodeFacts.LATE.equals(facts.unknown().get(NodeFacts.RING)) && exam.isOut(node.id());
+        boolean blocksRing = facts.hasTimedOut(NodeFacts.RING) && exam.isOut(node.id());
         boolean isFailure =
                 blocksFiles || blocksRing || facts.disks().stream().anyMatch(disk -> disk.syncMs() >= HANGING_MS);
         FindingBuilder finding = exam.report(
@@ -85,8 +85,6 @@ public final class DiskSlowCheck extends HealthCheck {
 
     private static boolean isMountSilent(NodeFacts facts) {
         PmxcfsFacts tree = facts.tree();
-        return tree == null
-                ? NodeFacts.LATE.equals(facts.unknown().get(NodeFacts.TREE))
-                : tree.state() == PmxcfsFacts.State.SILENT;
+        return tree == null ? facts.hasTimedOut(NodeFacts.TREE) : tree.state() == PmxcfsFacts.State.SILENT;
     }
 }

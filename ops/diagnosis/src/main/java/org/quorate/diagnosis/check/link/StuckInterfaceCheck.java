@@ -50,7 +50,7 @@ public final class StuckInterfaceCheck extends HealthCheck {
 
     /** Unlike Quorate's daemon, the C implementation can stall on such a card, also for its other links and its clients. */
     private static boolean isBlockedByCard(NodeFacts facts) {
-        return NodeFacts.LATE.equals(facts.unknown().get(NodeFacts.RING))
+        return facts.hasTimedOut(NodeFacts.RING)
                 && facts.program(ProcessFacts.ENGINE)
                         .filter(engine -> !engine.isQuorate())
                         .isPresent();

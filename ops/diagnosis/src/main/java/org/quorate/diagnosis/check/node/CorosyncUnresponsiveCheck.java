@@ -29,7 +29,7 @@ public final class CorosyncUnresponsiveCheck extends HealthCheck {
     public void examine(DoctorCheckContext exam) {
         for (RespondingNode node : exam.nodes()) {
             NodeFacts facts = node.facts();
-            boolean isLate = facts.unknown().getOrDefault(NodeFacts.RING, "").equals(NodeFacts.LATE);
+            boolean isLate = facts.hasTimedOut(NodeFacts.RING);
             // On an overloaded machine, the doctor itself may be the one that is slow.
             boolean isAwake = facts.unknown().size() == 1
                     && facts.machine() != null
