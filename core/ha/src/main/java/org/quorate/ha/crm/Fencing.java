@@ -57,6 +57,11 @@ final class Fencing {
                         && judge.hasLeaseExpired(each.getKey()));
     }
 
+    /** Records the answers of the fence devices whose nodes have been fenced otherwise meanwhile. */
+    void collectLateCalls() {
+        power.collectLateCalls();
+    }
+
     /**
      * Tries each node that is to be fenced once, and returns whether anything has changed.
      *
@@ -191,13 +196,14 @@ final class Fencing {
         List.copyOf(status.nodes.keySet()).stream()
                 .filter(node -> status.stateOf(node) == NodeState.FENCE)
                 .forEach(node -> end(round, node));
+        power.distrustLateCalls();
     }
 
     /** A node that is present comes online in the next round, in which placement counts it too. */
     private void end(Round round, String node) {
         round.nodes.set(node, NodeState.UNKNOWN);
         judge.requestEnded(node);
-        power.forget(node);
+        power.requestEnded(node);
         waiting.remove(node);
         expired.remove(node);
     }

@@ -235,6 +235,7 @@ final class Master {
     /** Carries out the commands and moves the services on. Returns false if the status is not to be written. */
     private boolean manage(Round round, long renewedAtMillis, boolean isGuarded) {
         noteUnprotectedServices(round);
+        fencing.collectLateCalls();
         CrmCommands commands = new CrmCommands(round);
         if (isGuarded || leases.isOn()) {
             for (String command : takeCommands()) {

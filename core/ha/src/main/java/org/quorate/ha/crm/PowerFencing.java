@@ -1,5 +1,6 @@
 package org.quorate.ha.crm;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -59,12 +60,26 @@ final class PowerFencing {
         boolean hasFailed;
     }
 
+    /** A call that had not been collected when something else, such as an expired lease, ended the fencing of its node. */
+    private static final class LateCall {
+        final FenceLevelAction call;
+
+        /** Without a fence request, a node that returns gets services at once. The answer is then only reported. */
+        boolean mayConfirm;
+
+        LateCall(FenceLevelAction call, boolean mayConfirm) {
+            this.call = call;
+            this.mayConfirm = mayConfirm;
+        }
+    }
+
     private final HaEnvironment env;
     private final PartitionAuthority authority;
     private final LeaseMode leases;
     private final ManagerStatus status;
     private final FenceDeviceMonitor devices;
     private final Map<String, Attempt> attempts = new HashMap<>();
+    private final List<LateCall> lateCalls = new ArrayList<>();
 
     PowerFencing(
             HaEnvironment env,
@@ -85,8 +100,48 @@ final class PowerFencing {
         return attempt != null && attempt.call != null && !attempt.call.hasEnded();
     }
 
-    void forget(String node) {
-        attempts.remove(node);
+    /** Starts no further agent for this request. One that runs already still switches the node off. */
+    void requestEnded(String node) {
+        Attempt attempt = attempts.remove(node);
+        if (attempt != null && attempt.call != null) {
+            lateCalls.add(new LateCall(attempt.call, isSilent(node)));
+        }
+    }
+
+    /** Must be called in every round, to notice a node that returns before its device has answered. */
+    void collectLateCalls() {
+        for (LateCall late : List.copyOf(lateCalls)) {
+            String node = late.call.level().node();
+            late.mayConfirm &= isSilent(node);
+            if (late.call.hasEnded()) {
+                lateCalls.remove(late);
+                boolean isOff = provesOff(late.call, devices.trustedLevels(node));
+                report(node, late.call, isOff);
+                if (isOff && late.mayConfirm) {
+                    confirmLate(node, late.call.lrmTimestamp());
+                }
+            }
+        }
+    }
+
+    /** Keeps the late calls from confirming anything, because the lrm_status that they have read may be an old one. */
+    void distrustLateCalls() {
+        lateCalls.forEach(late -> late.mayConfirm = false);
+    }
+
+    private boolean isSilent(String node) {
+        return !env.view().isPresent(node) && !leases.isHeard(node) && !leases.isRenewing(node);
+    }
+
+    /** Tries only once, because the dead node may hold the lock of the file, and each try would then delay a round. */
+    private void confirmLate(String node, long lrmTimestamp) {
+        try {
+            if (lrmTimestamp == env.store().readLrmTimestamp(node) && !authority.isConfirmedOff(node)) {
+                confirm(node, lrmTimestamp);
+            }
+        } catch (HaException failure) {
+            env.log().warn("unable to record that node '" + node + "' is off - " + failure.getMessage());
+        }
     }
 
     /** Returns whether the node's tested device has reported that it is off. */
@@ -240,13 +295,13 @@ final class PowerFencing {
     }
 
     /** A level that the operator has changed meanwhile proves nothing, because it may have been the wrong one or half of a pair. */
-    private void collect(String node, Attempt attempt, FenceLevelAction call, List<Level> trusted) {
-        boolean isOff = call.isOff() && trusted.contains(call.level());
+    private static boolean provesOff(FenceLevelAction call, List<Level> trusted) {
+        return call.isOff() && trusted.contains(call.level());
+    }
+
+    private void report(String node, FenceLevelAction call, boolean isOff) {
         if (isOff) {
-            confirm(node, call.lrmTimestamp());
             env.event(HaEvent.Kind.POWERED_OFF, "", node, "Node " + node + " was switched off by its fence device.");
-        } else {
-            attempt.failed.add(call.level());
         }
         for (FenceDevice device : call.level().devices()) {
             String failure = call.outcomeOf(device).failure();
@@ -256,6 +311,16 @@ final class PowerFencing {
                 env.event(HaEvent.Kind.FENCE_DEVICE_FAILED, "", node, text);
             }
         }
+    }
+
+    private void collect(String node, Attempt attempt, FenceLevelAction call, List<Level> trusted) {
+        boolean isOff = provesOff(call, trusted);
+        if (isOff) {
+            confirm(node, call.lrmTimestamp());
+        } else {
+            attempt.failed.add(call.level());
+        }
+        report(node, call, isOff);
         attempt.call = null;
         if (isOff || attempt.failed.containsAll(trusted)) {
             attempt.hasFailed = !isOff;

@@ -19,6 +19,7 @@ import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.fake.FakeCluster;
 import org.quorate.ha.spi.GuardLink;
 import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.Machine;
 import org.quorate.ha.spi.Machine.PowerOutcome;
 import org.quorate.ha.status.FenceDeviceState;
@@ -41,6 +42,7 @@ class PowerFencingTest {
 
     private final List<String> switched = new ArrayList<>();
     private boolean reachesOwnDevice = true;
+    private boolean isSwitching;
     private int queries;
 
     private final class Agents implements Machine {
@@ -58,7 +60,8 @@ class PowerFencingTest {
         @Override
         public Supplier<Optional<PowerOutcome>> switchOff(FenceDevice device) {
             switched.add(device.id());
-            return queryPower(device);
+            Supplier<Optional<PowerOutcome>> outcome = queryPower(device);
+            return () -> isSwitching ? Optional.empty() : outcome.get();
         }
 
         @Override
@@ -131,6 +134,47 @@ class PowerFencingTest {
     private void assertWaits() {
         run(400);
         assertThat(cluster.stateOf(VM)).isEqualTo(ServiceState.FENCE);
+    }
+
+    private void confirmOffWhileTheAgentRuns() {
+        start("n2", BMC);
+        isSwitching = true;
+        lose("n2");
+        assertWaits();
+        assertThat(switched).containsExactly("n2");
+        cluster.store().confirmOff("n2", "root@pam", "n1", cluster.node("n1").bootId(), List.of("n1"));
+        assertRecoveredOn("n1");
+    }
+
+    private void assertLateAnswerConfirmsNothing(int poweredOffEvents) {
+        isSwitching = false;
+        run(60);
+        assertThat(cluster.events)
+                .filteredOn(event -> event.kind() == HaEvent.Kind.POWERED_OFF)
+                .hasSize(poweredOffEvents);
+        assertThat(cluster.log).noneMatch(line -> line.contains("reports that node 'n2' is off"));
+    }
+
+    @Test
+    void aLateAnswerIsReportedOnceAndKeepsTheOperatorsConfirmation() {
+        confirmOffWhileTheAgentRuns();
+        assertLateAnswerConfirmsNothing(1);
+    }
+
+    @Test
+    void aLateAnswerDoesNotConfirmANodeThatIsBack() {
+        confirmOffWhileTheAgentRuns();
+        switched.clear();
+        cluster.node("n2").boot();
+        run(60);
+        assertLateAnswerConfirmsNothing(1);
+    }
+
+    @Test
+    void aLateAnswerOfAChangedDeviceIsNotBelieved() {
+        confirmOffWhileTheAgentRuns();
+        configure(BMC.replace("ip=bmc", "ip=other"));
+        assertLateAnswerConfirmsNothing(0);
     }
 
     @Test
