@@ -16,6 +16,8 @@ import org.quorate.config.Member;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.lrm.ExitReason;
 import org.quorate.ha.spi.Locks;
+import org.quorate.ha.status.ManagerStatusJson;
+import org.quorate.ha.store.PveStore;
 import org.quorate.services.votequorum.VotequorumInfo;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
@@ -608,6 +610,12 @@ public final class HaMachine {
     /** Returns how often a watchdog or a fence device has ended the running machine. */
     int fencings() {
         return fencings;
+    }
+
+    /** Returns whether the machine's own copy of manager_status names it as the master. */
+    boolean isMaster() {
+        String status = peek(PveStore.MANAGER_STATUS);
+        return status != null && name().equals(ManagerStatusJson.parse(status).masterNode);
     }
 
     boolean hasManagers() {

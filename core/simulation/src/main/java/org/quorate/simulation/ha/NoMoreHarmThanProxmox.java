@@ -5,6 +5,7 @@ import static org.quorate.simulation.ha.HaSimulation.SECOND;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.ha.HaTimes;
 import org.quorate.simulation.InvariantViolation;
 
 /**
@@ -15,10 +16,17 @@ public final class NoMoreHarmThanProxmox {
     /** The rounds of the two runs drift apart, so either may notice an event up to one round before the other. */
     private static final long ROUND_NANOS = 11 * SECOND;
 
+    private static final long TAKEOVER_NANOS = HaTimes.LOCK_LIFETIME * SECOND / 1000 + ROUND_NANOS;
+
     private final HaSimulation ours;
     private final HaSimulation theirs;
     private final List<ModelService> guests;
     private Optional<UnsafeSchedule> lateExcuse = Optional.empty();
+
+    /** Quorate's last master that worked before a fault, and when it must have a successor if that fault has hit it. */
+    private int lastMasterId;
+
+    private long takeoverEndNanos;
 
     private long harms;
 
@@ -32,8 +40,41 @@ public final class NoMoreHarmThanProxmox {
         theirs.beReference();
     }
 
-    /** Returns whether a new fault would hit the same services and the same working machines in both runs. */
-    public boolean areAlike() {
+    /** Notes the master, and returns whether a new fault would mean the same in both runs. It must be called before each fault. */
+    public boolean prepareFault() {
+        Optional<HaMachine> master = workingMaster(ours);
+        if (master.isPresent()) {
+            lastMasterId = master.get().nodeId();
+            takeoverEndNanos = ours.nowNanos() + TAKEOVER_NANOS;
+        }
+        // Under either policy, only a master has a guest started again, and chance elects it.
+        boolean mastersDiffer = workingMaster(theirs)
+                .filter(other -> other.nodeId() != lastMasterId)
+                .isPresent();
+        boolean awaitsMaster = master.isEmpty()
+                ? ours.nowNanos() < takeoverEndNanos
+                : guests.stream().anyMatch(this::hasJustEndedOnWorkingMachine);
+        return !(mastersDiffer && awaitsMaster) && areAlike();
+    }
+
+    private static Optional<HaMachine> workingMaster(HaSimulation run) {
+        return run.machines().stream()
+                .filter(machine -> machine.isHealthy() && machine.hasQuorum() && machine.isMaster())
+                .findFirst();
+    }
+
+    private boolean hasJustEndedOnWorkingMachine(ModelService guest) {
+        return guest.host() == null
+                && ours.nowNanos() - guest.changedNanos() < ROUND_NANOS
+                && guest.history().reversed().stream()
+                        .filter(placement -> placement.nodeId() != 0)
+                        .limit(1)
+                        .map(placement -> ours.machine(placement.nodeId()))
+                        .anyMatch(machine -> machine.isHealthy() && machine.hasQuorum());
+    }
+
+    /** Returns whether both runs have their services on the same nodes, and the same working machines. */
+    private boolean areAlike() {
         return guests.stream().allMatch(own -> {
                     ModelService other = theirs.service(own.id());
                     return own.nodeId().equals(other.nodeId())

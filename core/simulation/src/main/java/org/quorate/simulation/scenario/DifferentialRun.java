@@ -104,7 +104,7 @@ public final class DifferentialRun {
 
     private void take(ScenarioStep step) {
         runUntil(step.atNanos());
-        if (!endsFault(step.action()) && !comparison.areAlike()) {
+        if (!endsFault(step.action()) && !comparison.prepareFault()) {
             omitted.add(step);
             return;
         }

@@ -18,6 +18,17 @@ import org.quorate.simulation.scenario.DifferentialRun;
 final class DifferentialTest {
     private static final String GUEST = "ha leases\nservice vm:100 on 3\n";
 
+    /** Elects node 2 under Quorate's policy, and node 3 under Proxmox's. */
+    private static final String DIFFERENT_MASTERS = GUEST + """
+            service vm:101 on 3
+            service vm:102 on 1
+            ha shutdown migrate
+            crypto none none
+            totem config_version: 1
+            seed 882399329
+            duration 200s
+            """;
+
     private static String scriptOf(UnsafeSchedule kind) throws IOException {
         return Files.readString(Path.of(
                 "src/test/resources/unsafe-schedules",
@@ -100,6 +111,36 @@ final class DifferentialTest {
                         .omitted())
                 .extracting(step -> step.action().text())
                 .containsExactly("service vm:100 crashes");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "crm 2 paused, 55, service vm:100 crashes, 1",
+        "service vm:100 crashes, 52, crm 2 paused, 1",
+        "crm 2 paused, 90, service vm:100 crashes, 0",
+        "crm 1 paused, 55, service vm:100 crashes, 0",
+        "crm 3 paused, 55, service vm:100 crashes, 0"
+    })
+    void aFaultIsLeftOutWhereTheElectionWouldDecide(String first, int seconds, String second, int omitted) {
+        DifferentialRun.Outcome outcome =
+                HaScripts.compare(DIFFERENT_MASTERS + "at 51s %s\nat %ds %s\n".formatted(first, seconds, second));
+
+        assertThat(outcome.exception()).isEmpty();
+        assertThat(outcome.omitted()).hasSize(omitted);
+    }
+
+    @Test
+    void aGuestThatCrashesUnderAHungMasterIsBackSoonerThanUnderProxmox() {
+        String crash = "at 55s service vm:100 crashes\n";
+        HaSimulation ours = HaScripts.run(DIFFERENT_MASTERS + "at 51s crm 2 paused\n" + crash);
+        HaSimulation theirs =
+                HaScripts.run(DIFFERENT_MASTERS.replace("ha leases", "ha proxmox") + "at 51s crm 3 paused\n" + crash);
+
+        assertThat(restartNanos(ours)).isLessThan(restartNanos(theirs) - 60 * HaSimulation.SECOND);
+    }
+
+    private static long restartNanos(HaSimulation run) {
+        return run.service("vm:100").history().get(2).fromNanos();
     }
 
     @Test
