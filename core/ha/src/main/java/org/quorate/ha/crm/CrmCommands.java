@@ -110,6 +110,8 @@ final class CrmCommands {
                 log.error("crm command error - node not online: " + line);
             } else if (entry.node.equals(target)) {
                 log.info("ignore crm command - service already on target node: " + line);
+            } else if (round.reports.isExcluded(target)) {
+                log.error("crm command error - a fence agent is still switching the node off: " + line);
             } else if (!round.reports.canHost(sid, target)) {
                 log.error("crm command error - the LRM of the node is not ready to run the service: " + line);
             } else {

@@ -62,6 +62,11 @@ final class Fencing {
         power.collectLateCalls();
     }
 
+    /** Delegates to {@link PowerFencing#nodesWithLateCalls}. */
+    Set<String> nodesWithLateCalls() {
+        return power.nodesWithLateCalls();
+    }
+
     /**
      * Tries each node that is to be fenced once, and returns whether anything has changed.
      *

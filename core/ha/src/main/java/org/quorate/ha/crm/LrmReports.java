@@ -21,6 +21,7 @@ final class LrmReports {
     private final Map<String, Report> reports = new HashMap<>();
     private final Map<String, Integer> exitCodes = new HashMap<>();
     private long readAtMillis;
+    private Set<String> excludedHosts = Set.of();
 
     LrmReports(HaEnvironment env) {
         this.env = env;
@@ -83,9 +84,19 @@ final class LrmReports {
         return exitCode == null ? OptionalInt.empty() : OptionalInt.of(exitCode);
     }
 
+    /** Sets the nodes that a fence agent is still switching off. They get no services, whatever they report. */
+    void excludeHosts(Set<String> nodes) {
+        excludedHosts = nodes;
+    }
+
+    boolean isExcluded(String node) {
+        return excludedHosts.contains(node);
+    }
+
     boolean canHost(String sid, String node) {
         boolean isSilent = silenceOf(node) > HaTimes.FENCE_DELAY;
         return !env.policy().checksHostFitness()
-                || HostFitness.obstacle(sid, of(node), isSilent).isEmpty();
+                || (!isExcluded(node)
+                        && HostFitness.obstacle(sid, of(node), isSilent).isEmpty());
     }
 }

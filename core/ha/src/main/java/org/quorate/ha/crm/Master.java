@@ -163,6 +163,8 @@ final class Master {
                 env.policy().checksHostFitness()
                         ? union(status.nodes.keySet(), members.keySet())
                         : status.nodes.keySet());
+        // This includes the round that collects the answer, in which the node may still seem to be present.
+        reports.excludeHosts(fencing.nodesWithLateCalls());
         nodes.update(members);
         NodeState own = status.stateOf(env.node());
         // Under the safe policy a node can wait in the state fence without being reset, and may be the only one left to

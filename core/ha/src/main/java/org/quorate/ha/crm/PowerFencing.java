@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
@@ -61,15 +62,30 @@ final class PowerFencing {
     }
 
     /** A call that had not been collected when something else, such as an expired lease, ended the fencing of its node. */
-    private static final class LateCall {
+    private final class LateCall {
         final FenceLevelAction call;
+        final String node;
+        final long sinceMillis = env.clock().monotonicMillis();
+        final int gaps = authority.gaps();
 
-        /** Without a fence request, a node that returns gets services at once. The answer is then only reported. */
+        /** A node that returns may have been switched on since the answer, which is then only reported. */
         boolean mayConfirm;
 
-        LateCall(FenceLevelAction call, boolean mayConfirm) {
+        boolean isReported;
+
+        LateCall(FenceLevelAction call) {
             this.call = call;
-            this.mayConfirm = mayConfirm;
+            node = call.level().node();
+            mayConfirm = hasStayedSilent();
+        }
+
+        /** The authority also knows of the rounds that have failed before they collected the calls. */
+        boolean hasStayedSilent() {
+            return authority.gaps() == gaps
+                    && authority.isAbsentFor(node, env.clock().monotonicMillis() - sinceMillis)
+                    && !env.view().isPresent(node)
+                    && !leases.isHeard(node)
+                    && !leases.isRenewing(node);
         }
     }
 
@@ -104,22 +120,32 @@ final class PowerFencing {
     void requestEnded(String node) {
         Attempt attempt = attempts.remove(node);
         if (attempt != null && attempt.call != null) {
-            lateCalls.add(new LateCall(attempt.call, isSilent(node)));
+            lateCalls.add(new LateCall(attempt.call));
         }
     }
 
-    /** Must be called in every round, to notice a node that returns before its device has answered. */
+    /** Returns the nodes that an agent may still switch off, although their fence request has ended. */
+    Set<String> nodesWithLateCalls() {
+        return lateCalls.stream()
+                .filter(late -> !late.isReported)
+                .map(late -> late.node)
+                .collect(Collectors.toSet());
+    }
+
+    /** Reports the late answers, and confirms those whose nodes have not returned meanwhile. */
     void collectLateCalls() {
         for (LateCall late : List.copyOf(lateCalls)) {
-            String node = late.call.level().node();
-            late.mayConfirm &= isSilent(node);
-            if (late.call.hasEnded()) {
+            late.mayConfirm &= late.hasStayedSilent();
+            if (!late.call.hasEnded()) {
+                continue;
+            }
+            boolean isOff = provesOff(late.call, devices.trustedLevels(late.node));
+            if (!late.isReported) {
+                late.isReported = true;
+                report(late.node, late.call, isOff);
+            }
+            if (!isOff || !late.mayConfirm || confirmLate(late.node, late.call.lrmTimestamp())) {
                 lateCalls.remove(late);
-                boolean isOff = provesOff(late.call, devices.trustedLevels(node));
-                report(node, late.call, isOff);
-                if (isOff && late.mayConfirm) {
-                    confirmLate(node, late.call.lrmTimestamp());
-                }
             }
         }
     }
@@ -129,18 +155,15 @@ final class PowerFencing {
         lateCalls.forEach(late -> late.mayConfirm = false);
     }
 
-    private boolean isSilent(String node) {
-        return !env.view().isPresent(node) && !leases.isHeard(node) && !leases.isRenewing(node);
-    }
-
-    /** Tries only once, because the dead node may hold the lock of the file, and each try would then delay a round. */
-    private void confirmLate(String node, long lrmTimestamp) {
+    /** Returns false if the next round must try again. The dead node may hold the lock, and a wait would delay the recovery. */
+    private boolean confirmLate(String node, long lrmTimestamp) {
         try {
-            if (lrmTimestamp == env.store().readLrmTimestamp(node) && !authority.isConfirmedOff(node)) {
-                confirm(node, lrmTimestamp);
-            }
+            return lrmTimestamp != env.store().readLrmTimestamp(node)
+                    || authority.isConfirmedOff(node)
+                    || env.store().tryLocked(() -> confirm(node, lrmTimestamp));
         } catch (HaException failure) {
             env.log().warn("unable to record that node '" + node + "' is off - " + failure.getMessage());
+            return false;
         }
     }
 

@@ -75,6 +75,11 @@ public interface HaStore {
         throw new HaException("this store keeps no confirmations");
     }
 
+    /** Does the work under the lock that guards the configuration files, or returns false at once if that is taken. */
+    default boolean tryLocked(Runnable work) {
+        throw new HaException("this store has no lock");
+    }
+
     /** Returns the timestamp in the node's lrm_status, even if that file has gone back in time. */
     default long readLrmTimestamp(String node) {
         return readLrmStatus(node).timestamp();

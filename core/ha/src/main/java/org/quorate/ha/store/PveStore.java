@@ -137,20 +137,28 @@ public final class PveStore implements HaStore {
 
     /** Does the work under the lock that guards the configuration files and the commands. It waits up to 10 s. Calls may be nested. */
     public void locked(Runnable work) {
-        if (locked) {
-            work.run();
-            return;
-        }
         long deadline = clock.monotonicMillis() + LOCK_TIMEOUT_MILLIS;
-        while (!PveLocks.tryCreate(files, LOCK)) {
+        while (!tryLocked(work)) {
             if (clock.monotonicMillis() >= deadline) {
                 throw new HaException("cfs-lock '" + LOCK + "' error: got lock request timeout");
             }
             clock.sleep(LOCK_RETRY_MILLIS);
         }
+    }
+
+    @Override
+    public boolean tryLocked(Runnable work) {
+        if (locked) {
+            work.run();
+            return true;
+        }
+        if (!PveLocks.tryCreate(files, LOCK)) {
+            return false;
+        }
         locked = true;
         try {
             work.run();
+            return true;
         } finally {
             locked = false;
             unlock();

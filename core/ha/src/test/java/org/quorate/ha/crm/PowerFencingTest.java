@@ -25,6 +25,7 @@ import org.quorate.ha.spi.Machine.PowerOutcome;
 import org.quorate.ha.status.FenceDeviceState;
 import org.quorate.ha.status.QuorumRelaxation;
 import org.quorate.ha.status.ServiceState;
+import org.quorate.ha.store.PveStore;
 
 /** Uses two_node, where only a fence device is a proof. The first master is n1. */
 class PowerFencingTest {
@@ -168,6 +169,64 @@ class PowerFencingTest {
         cluster.node("n2").boot();
         run(60);
         assertLateAnswerConfirmsNothing(1);
+    }
+
+    /** Leaves the late answer as the only proof, as it is after a lease has expired. */
+    private void answerLate() {
+        cluster.node("n1").delete(PveStore.CONFIRMATIONS);
+        isSwitching = false;
+    }
+
+    private void masterRound() {
+        requireNonNull(crms.get("n1")).round();
+    }
+
+    @Test
+    void aLateAnswerDoesNotWaitForTheLockAndIsConfirmedWhenThatIsFree() {
+        confirmOffWhileTheAgentRuns();
+        answerLate();
+        long before = cluster.node("n1").monotonicMillis();
+        cluster.store().locked(this::masterRound);
+        assertThat(cluster.node("n1").monotonicMillis()).isEqualTo(before);
+        assertThat(cluster.store().readConfirmations()).isEmpty();
+
+        masterRound();
+        assertThat(cluster.store().readConfirmations()).containsOnlyKeys("n2");
+        assertThat(cluster.events)
+                .filteredOn(event -> event.kind() == HaEvent.Kind.POWERED_OFF)
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLateAnswerDoesNotConfirmANodeThatWasBackDuringAFailedRound(boolean wasBack) {
+        confirmOffWhileTheAgentRuns();
+        if (wasBack) {
+            cluster.node("n2").boot();
+        }
+        cluster.node("n1").unreadable.add(SectionFormat.RULES.path());
+        masterRound();
+        assertThat(cluster.log).anyMatch(line -> line.contains("got unexpected error"));
+        cluster.node("n1").unreadable.clear();
+        cluster.node("n2").powerOff();
+
+        answerLate();
+        masterRound();
+        assertThat(cluster.store().readConfirmations()).hasSize(wasBack ? 0 : 1);
+    }
+
+    @Test
+    void aNodeThatIsBackGetsNoServiceUntilItsAgentHasEnded() {
+        stuck.put("n2", PowerOutcome.ON);
+        confirmOffWhileTheAgentRuns();
+        cluster.write(SectionFormat.RULES.path(), "node-affinity: home\n\tnodes n2\n\tresources " + VM + "\n");
+        cluster.node("n2").boot();
+        assertRecoveredOn("n1");
+        cluster.store().queueCommand("migrate " + VM + " n2");
+        assertRecoveredOn("n1");
+        assertThat(cluster.log).anyMatch(line -> line.contains("a fence agent is still switching the node off"));
+        isSwitching = false;
+        assertRecoveredOn("n2");
     }
 
     @Test

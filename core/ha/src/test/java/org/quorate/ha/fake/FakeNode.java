@@ -69,6 +69,9 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     /** The fencing token of each service's last start. */
     public final Map<String, Long> tokens = new HashMap<>();
 
+    /** The files whose reads fail on this node. */
+    public final Set<String> unreadable = new HashSet<>();
+
     public Set<String> blocked = Set.of();
     public boolean connected = true;
     public boolean hasWatchdog = true;
@@ -282,7 +285,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
     @Override
     public Optional<String> read(String path) {
-        if (!isMounted) {
+        if (!isMounted || unreadable.contains(path)) {
             throw new HaException("the cluster file system is not mounted");
         }
         traffic.reads++;
