@@ -12,7 +12,7 @@ public final class StandardPaths {
     public static final Path AUTHKEY = Path.of(DefaultPaths.AUTHKEY);
 
     /** The second key file, which {@code pvecm rotate authkey} selects while it replaces the first. */
-    public static final Path NEXT_AUTHKEY = Path.of(DefaultPaths.AUTHKEY + ".next");
+    public static final Path NEXT_AUTHKEY = Path.of(DefaultPaths.NEXT_AUTHKEY);
 
     /** The state directory of the cluster engine, unless the configuration names another. */
     public static final Path COROSYNC_STATE = Path.of(DefaultPaths.COROSYNC_STATE);

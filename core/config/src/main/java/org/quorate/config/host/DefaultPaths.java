@@ -8,6 +8,9 @@ public final class DefaultPaths {
     /** The authentication key of the cluster. */
     public static final String AUTHKEY = "/etc/corosync/authkey";
 
+    /** The new key during {@code pvecm rotate authkey}. Corosync has no such file. */
+    public static final String NEXT_AUTHKEY = AUTHKEY + ".next";
+
     /** The state directory. */
     public static final String COROSYNC_STATE = "/var/lib/corosync";
 

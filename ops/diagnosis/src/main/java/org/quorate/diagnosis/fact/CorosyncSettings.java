@@ -196,14 +196,10 @@ public record CorosyncSettings(Map<String, String> values) {
         return !text(TotemKeys.SECONDARY_KEYFILE.path()).isEmpty();
     }
 
-    /** Returns whether the key files are those of a phase of {@code pvecm rotate authkey}, which refuses all others. */
+    /** Returns whether the settings are those of a phase of {@code pvecm rotate authkey}, which refuses all others. */
     public boolean isInPvecmRotation() {
-        String standard = DefaultPaths.AUTHKEY;
-        String next = standard + ".next";
-        String primary = text(TotemKeys.KEYFILE.path());
-        String secondary = text(TotemKeys.SECONDARY_KEYFILE.path());
-        return (primary.equals(standard) && secondary.equals(next))
-                || (primary.equals(next) && secondary.equals(standard));
+        List<String> files = List.of(text(TotemKeys.KEYFILE.path()), text(TotemKeys.SECONDARY_KEYFILE.path()));
+        return isEncrypted() && files.contains(DefaultPaths.AUTHKEY) && files.contains(DefaultPaths.NEXT_AUTHKEY);
     }
 
     public boolean isQdeviceTlsOff() {

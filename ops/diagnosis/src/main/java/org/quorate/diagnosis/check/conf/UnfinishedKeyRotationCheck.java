@@ -45,7 +45,7 @@ public final class UnfinishedKeyRotationCheck extends HealthCheck {
                     "quorate pvecm rotate authkey");
         } else {
             finding.suggestFix(
-                    "These key files were set by hand, so pvecm cannot finish the rotation. When all nodes send with"
+                    "These settings were made by hand, so pvecm cannot finish the rotation. When all nodes send with"
                             + " the new key, remove totem.secondary_keyfile from corosync.conf.");
         }
     }

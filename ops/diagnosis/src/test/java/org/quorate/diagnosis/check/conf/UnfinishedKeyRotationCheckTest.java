@@ -37,6 +37,16 @@ class UnfinishedKeyRotationCheckTest {
     }
 
     @Test
+    void aClusterWithoutEncryptionGetsNoCommandThatPvecmRefuses() {
+        facts.confAll("totem.crypto_cipher", "none").confAll("totem.crypto_hash", "none");
+        assertThat(facts.report().findings())
+                .filteredOn(finding -> finding.toString().contains("QR-CONF-017"))
+                .singleElement()
+                .asString()
+                .contains("remove totem.secondary_keyfile");
+    }
+
+    @Test
     void aRunningRotationIsNoFinding() {
         assertThat(facts.set(2, "/tree/changing", true).report().findings()).isEmpty();
     }
