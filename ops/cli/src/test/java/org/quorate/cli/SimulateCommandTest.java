@@ -97,6 +97,7 @@ final class SimulateCommandTest {
 
         assertThat(Main.execute("simulate", "--ha", "--config", config, "--scenario", scenario))
                 .isEqualTo(ExitCode.OK);
+        assertThat(console.err()).contains("HA manages no guest on node n1.example");
         assertThat(output()).containsPattern("recover service 'systemd:.*' from fenced node 'n1.example'");
     }
 

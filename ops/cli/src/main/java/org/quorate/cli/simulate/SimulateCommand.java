@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
+import org.quorate.clusterfs.tree.GuestConfigPath;
 import org.quorate.simulation.ConfFileClusterBuilder;
 import org.quorate.simulation.InvalidSimulationConfigException;
 import org.quorate.simulation.device.QdeviceSimulation;
@@ -131,6 +132,12 @@ public final class SimulateCommand implements Callable<Integer> {
         ScenarioRun run = start(planned, source, timeline);
         if (operator != null && operator.hasQuorumDevice() && !QdeviceSimulation.areConfiguredIn(run.cluster())) {
             System.err.println("quorate: the quorum device in " + config + " is not simulated: it never votes");
+        }
+        if (operator != null && planned.setup().ha() != null) {
+            operator.names().values().stream()
+                    .filter(name -> !GuestConfigPath.isValidNode(name))
+                    .forEach(name -> System.err.println("quorate: HA manages no guest on node " + name
+                            + ", because /etc/pve lists guests only for names of letters, digits and inner hyphens"));
         }
         new SimulationProgress(run.cluster(), planned.durationNanos(), System::nanoTime, System.err::println).start();
         long fingerprint = 0;
