@@ -73,8 +73,7 @@ class Gfs2InQemuTest {
         assertLocksAreBusy(rebooted);
         contendForLocks(rebooted, survivor, "after");
 
-        survivor.output("kill $(pidof locker)");
-        survivor.await("! pidof locker");
+        survivor.stop("locker", "kill $(pidof locker)");
         unmountAndLeave(rebooted);
         unmountAndLeave(survivor);
         assertThat(survivor.output("grep ^node= /run/fence-requests")).isEqualTo("node=1");
@@ -174,10 +173,8 @@ class Gfs2InQemuTest {
     private static void unmountAndLeave(QemuGuest guest) {
         guest.output("umount /mnt");
         guest.await("! dlm_tool ls | grep shared");
-        guest.output("kill $(cat /run/dlm.pid)");
-        guest.await("! pidof dlm_controld");
-        guest.output("corosync-cfgtool -H");
-        guest.await("! pidof corosync");
+        guest.stop("dlm_controld", "kill $(cat /run/dlm.pid)");
+        guest.stop("corosync", "corosync-cfgtool -H");
         assertThat(guest.output("dmesg")).doesNotContain("withdraw", "BUG:");
     }
 }

@@ -62,6 +62,14 @@ final class QemuGuest {
         output("until { " + line + "; } >/dev/null 2>&1; do sleep 1; done");
     }
 
+    /**
+     * Runs a line that ends a background program, and waits until the program is gone. Both are one command, because the guest's shell
+     * inherits such programs, and BusyBox's {@code read} drops the first part of a line if a child exits while the line arrives.
+     */
+    void stop(String program, String line) {
+        output(line + "; while pidof " + program + " >/dev/null; do sleep 1; done");
+    }
+
     /** Kills qemu, so that the guest loses its page cache and closes no connection. */
     void powerOff() {
         qemu.close();
