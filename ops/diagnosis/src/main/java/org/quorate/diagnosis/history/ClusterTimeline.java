@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.base.log.EventCode;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.FormerNodes;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.LoggedEvent.Kind;
 import org.quorate.diagnosis.fact.NodeFacts;

@@ -3,6 +3,7 @@ package org.quorate.diagnosis.check.node;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import org.quorate.diagnosis.fact.FormerNodes;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.RespondingNode;
@@ -36,12 +37,20 @@ public final class RepeatedEvictionCheck extends HealthCheck {
         }
     }
 
-    /** An observer that has lost most of the cluster at once was probably cut off itself, so such a loss does not count. */
+    /**
+     * An observer that has lost most of the cluster at once was probably cut off itself, so such a loss does not count. Nor does the loss of
+     * a removed node that had the same id.
+     */
     private static List<LoggedEvent> evictions(RespondingNode observer, long id) {
         int listed = observer.facts().settings().nodes().size();
+        FormerNodes former = new FormerNodes();
+        observer.facts()
+                .recent(LoggedEvent.Kind.RELOADED, LATELY)
+                .forEach(reload -> former.read(reload.atMs(), reload));
         return observer.facts().recent(LoggedEvent.Kind.RING, LATELY).stream()
                 .filter(ring -> ring.left().contains(id) && !ring.cause().equals("leave"))
                 .filter(ring -> 2 * ring.left().size() <= listed)
+                .filter(ring -> former.name(id, ring.atMs()).isEmpty())
                 .toList();
     }
 

@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.history;
+package org.quorate.diagnosis.fact;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,10 +8,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.quorate.diagnosis.fact.LoggedEvent;
 
 /** Finds the names of removed nodes in the logged reloads, because events have only ids, and a new node may reuse an id. */
-final class FormerNodes {
+public final class FormerNodes {
     /** These are the words of {@link org.quorate.config.reading.ReloadSummary}. */
     private static final Pattern CHANGE =
             Pattern.compile("(?:^|; )node (\\d{1,10})(?: \\(([^)]+)\\))? was (added|removed)");
@@ -22,7 +21,7 @@ final class FormerNodes {
     private final Map<Long, Owner> removed = new HashMap<>();
 
     /** Takes the next event of any node, in the order of time. */
-    void read(long atMs, LoggedEvent event) {
+    public void read(long atMs, LoggedEvent event) {
         if (event.kind() != LoggedEvent.Kind.RELOADED || !event.cause().equals(LoggedEvent.APPLIED)) {
             return;
         }
@@ -40,7 +39,7 @@ final class FormerNodes {
     }
 
     /** Returns the name of the node that had the id at that time, if it has been removed since. */
-    Optional<String> name(long id, long atMs) {
+    public Optional<String> name(long id, long atMs) {
         return Stream.concat(replaced.stream(), removed.values().stream())
                 .filter(owner -> owner.id == id && atMs < owner.untilMs)
                 .findFirst()
