@@ -19,7 +19,7 @@ class HaPauseTest extends HaLeaseTestBase {
 
     @Override
     Path image() {
-        return MachinePool.serviceImage();
+        return MachinePool.workloadImage();
     }
 
     void servicesAndNginx() throws IOException {
@@ -33,8 +33,7 @@ class HaPauseTest extends HaLeaseTestBase {
     @MachineTestStep(from = "servicesAndNginx", to = "servicesAndNginx")
     @Order(1)
     void theSameProcessesContinueAfterAnOutage() {
-        BootedMachine server = named(
-                managerStatus().path("service_status").path(NGINX).path("node").asText());
+        BootedMachine server = serverOf(NGINX);
         BootedMachine client = server.equals(one) ? two : one;
         String fetch = "curl -fsm 2 http://" + ADDRESS;
         client.await(fetch);
@@ -66,7 +65,7 @@ class HaPauseTest extends HaLeaseTestBase {
     }
 
     @Test
-    @MachineTestStep(from = "servicesAndNginx")
+    @MachineTestStep(from = "servicesAndNginx", to = "servicesAndNginx")
     @Order(2)
     void aServiceWithAStopCommandIsKilledAndStartsAgain() {
         String unit = UNITS.getFirst();
@@ -82,5 +81,36 @@ class HaPauseTest extends HaLeaseTestBase {
         assertThat(guardLog(node)).contains(unit + ", because its ExecStopPost=");
         assertThat(log.runs().stream().skip(earlierRuns).map(ServiceLog.Run::service))
                 .containsExactly(unit);
+    }
+
+    /** The shared directory looks like a local disk, so only PostgreSQL's stop command, which deletes the lock file, rules a pause out. */
+    @Test
+    @MachineTestStep(from = "servicesAndNginx")
+    @Order(3)
+    void aReturningNodeLeavesTheLockFileOfTheNewDatabaseAlone() throws IOException {
+        String unit = "postgresql@15-main.service";
+        String sid = "systemd:" + unit;
+        String readLock = "head -n 3 /srv/shared/database/postmaster.pid";
+        one.output("cp -a /var/lib/postgresql/15/main /srv/shared/database");
+        nodes().forEach(node -> node.output("pg_conftool 15 main set data_directory /srv/shared/database"));
+        one.output("ha-manager add " + sid + " --wait");
+        BootedMachine victim = withAService(serverOf(sid));
+
+        victim.unplug();
+        awaitStarted(List.of(sid), running());
+        awaitAllServices();
+        BootedMachine successor = serverOf(sid);
+        String lock = successor.output(readLock);
+        assertNoReset();
+        rejoin(victim);
+        victim.await("systemctl is-active " + unit + " | grep -xE 'inactive|failed'");
+
+        assertThat(successor.output(readLock)).isEqualTo(lock);
+        assertThat(guardLog(victim)).contains(unit + ", because its ExecStop=");
+    }
+
+    private BootedMachine serverOf(String sid) {
+        return named(
+                managerStatus().path("service_status").path(sid).path("node").asText());
     }
 }

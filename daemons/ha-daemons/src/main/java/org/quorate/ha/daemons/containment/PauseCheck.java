@@ -17,12 +17,18 @@ final class PauseCheck {
     /** The shortest failover time leaves 3 s until the reset, and the kill needs the rest of them. */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(1);
 
-    /** What systemd runs or stops when a unit dies. A paused unit dies while its successor runs on another node. */
-    private static final String STOP_PROPERTIES = "ExecStop,ExecStopPost,OnFailure,OnSuccess,BoundBy,PropagatesStopTo";
+    /** What systemd runs, stops or deletes when a unit dies. A paused unit dies while its successor runs on another node. */
+    private static final String STOP_PROPERTIES =
+            "ExecStop,ExecStopPost,OnFailure,OnSuccess,BoundBy,PropagatesStopTo,PIDFile";
 
-    /** A property that is not set, or a stop command that only sends a signal to a local process. */
-    private static final Pattern HARMLESS = Pattern.compile("Id=.*|\\w+=|ExecStop=\\{ path=((/usr)?/s?bin/)?"
-            + "(kill|start-stop-daemon|nginx|apache2?ctl|pg_ctlcluster) ; .*");
+    /**
+     * A property that is not set, a PID file in memory, or a stop command that only sends a signal to a local process. pg_ctlcluster is no
+     * such command: it takes the successor's postmaster.pid for a stale one, and deletes it. start-stop-daemon deletes a file with
+     * --remove-pidfile, which may be abbreviated or come from a variable.
+     */
+    private static final Pattern HARMLESS =
+            Pattern.compile("Id=.*|\\w+=|PIDFile=(/var)?/run/.*|ExecStop=\\{ path=((/usr)?/s?bin/)?"
+                    + "(kill|nginx|apache2?ctl|start-stop-daemon(?!.*( --rem|\\$))) ; .*");
 
     private final long began = System.nanoTime();
     private final Systemctl systemctl;

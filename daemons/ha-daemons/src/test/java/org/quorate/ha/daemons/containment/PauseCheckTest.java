@@ -120,10 +120,14 @@ class PauseCheckTest {
     @Test
     void onlyAStopThatSendsASignalIsHarmless() {
         String nginx =
-                "Id=nginx.service\nOnFailure=\nExecStop={ path=/sbin/start-stop-daemon ; argv[]=/sbin/start-stop-daemon --stop }\n";
+                "Id=nginx.service\nOnFailure=\nPIDFile=/run/nginx.pid\nExecStop={ path=/sbin/start-stop-daemon ; argv[]=/sbin/start-stop-daemon --stop }\n";
         assertThatNoException().isThrownBy(() -> PauseCheck.requireHarmlessStop(nginx));
         for (String line : List.of(
                 "ExecStop={ path=/usr/bin/docker ; }",
+                "ExecStop={ path=/usr/bin/pg_ctlcluster ; }",
+                "ExecStop={ path=/sbin/start-stop-daemon ; argv[]=/sbin/start-stop-daemon --stop --remove-pid }",
+                "ExecStop={ path=/sbin/start-stop-daemon ; argv[]=/sbin/start-stop-daemon --stop $OPTIONS }",
+                "PIDFile=/mnt/app.pid",
                 "ExecStopPost={ path=/bin/umount ; }",
                 "BoundBy=helper.service")) {
             assertThatIOException()
