@@ -28,7 +28,22 @@ class HaUnitExaminationTest {
     void aForcedPauseComesWithItsHazard() {
         cluster.units = (_, _) -> report(Confinement.Level.CONFINED, Map.of());
 
-        assertThat(cluster.run(ADD + " --on-isolation freeze").err()).contains("ExecStopPost= can then run");
+        assertThat(cluster.run(ADD + " --on-isolation freeze").err())
+                .contains("ExecStop= and ExecStopPost= can then run", "PIDFile=");
+    }
+
+    @Test
+    void dependentUnitsAreNamedOnce() {
+        cluster.units = (_, _) -> Optional.of(new UnitReport(
+                true,
+                false,
+                new Confinement(Confinement.Level.CONFINED, "it is"),
+                List.of(),
+                Map.of(),
+                List.of("job.service"),
+                List.of()));
+
+        assertThat(cluster.run(ADD).err()).contains("is cut off: job.service. If", "--after systemd:app.service");
     }
 
     @Test
@@ -82,6 +97,12 @@ class HaUnitExaminationTest {
     private static Optional<UnitReport> report(
             Confinement.Level level, Map<String, String> sharedParts, String... hazards) {
         return Optional.of(new UnitReport(
-                true, true, new Confinement(level, "it is " + level), List.of(), sharedParts, List.of(hazards)));
+                true,
+                true,
+                new Confinement(level, "it is " + level),
+                List.of(),
+                sharedParts,
+                List.of(),
+                List.of(hazards)));
     }
 }

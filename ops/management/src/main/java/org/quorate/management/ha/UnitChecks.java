@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.quorate.ha.HaException;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.ResourceOption;
@@ -54,13 +56,13 @@ record UnitChecks(HaFiles files, HaHost host) {
         if (reports.isEmpty()) {
             return new Verdict(false, notes);
         }
-        List<String> parts = reports.values().stream()
-                .flatMap(report -> report.parts().stream())
-                .distinct()
-                .toList();
-        if (!parts.isEmpty()) {
-            notes.add("These units are started, stopped and contained with it: " + String.join(", ", parts) + '.');
-        }
+        listUnits(reports.values(), UnitReport::parts)
+                .ifPresent(
+                        parts -> notes.add("These units are started, stopped and contained with it: " + parts + '.'));
+        listUnits(reports.values(), UnitReport::dependents)
+                .ifPresent(dependents -> notes.add(
+                        "These units depend on it, but can keep running on a node that is cut off: " + dependents
+                                + ". If one writes to shared storage, add it with --after " + resource.sid() + '.'));
         Map.Entry<String, UnitReport> weakest = Collections.max(
                 reports.entrySet(),
                 Comparator.comparing(each -> each.getValue().confinement().level()));
@@ -73,6 +75,16 @@ record UnitChecks(HaFiles files, HaHost host) {
                         confinement.level(),
                         confinement.reason() + (isEverywhere ? "" : " on " + weakest.getKey())));
         return new Verdict(confinement.level().delegates(), notes);
+    }
+
+    private static Optional<String> listUnits(
+            Collection<UnitReport> reports, Function<UnitReport, List<String>> units) {
+        return Optional.of(reports.stream()
+                        .map(units)
+                        .flatMap(List::stream)
+                        .distinct()
+                        .collect(Collectors.joining(", ")))
+                .filter(list -> !list.isEmpty());
     }
 
     /** Returns the reports of the nodes that have the unit. Each manager examines it again, so a missing answer is only noted. */
@@ -152,8 +164,8 @@ record UnitChecks(HaFiles files, HaHost host) {
             return "reset, because on-isolation says so.";
         }
         if (chosen == OnIsolation.FREEZE) {
-            return "freeze, because on-isolation says so. The unit's ExecStopPost= can then run while a new instance is live,"
-                    + " so it must not touch anything shared.";
+            return "freeze, because on-isolation says so. The unit's ExecStop= and ExecStopPost= can then run while a new instance"
+                    + " is live, and its PIDFile= is deleted, so none of them may touch anything shared.";
         }
         String action = chosen == OnIsolation.AUTO ? "pause or kill" : "kill";
         return level == Confinement.Level.CONFINED

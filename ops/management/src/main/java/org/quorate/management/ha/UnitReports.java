@@ -71,6 +71,7 @@ public record UnitReports(ManagedHost machine) {
                 .put("reason", report.confinement().reason());
         report.parts().forEach(json.putArray("parts")::add);
         report.sharedParts().forEach(json.putObject("shared-parts")::put);
+        report.dependents().forEach(json.putArray("dependents")::add);
         report.hazards().forEach(json.putArray("hazards")::add);
         return json;
     }
@@ -90,6 +91,7 @@ public record UnitReports(ManagedHost machine) {
                 new Confinement(level, json.path("reason").asText()),
                 json.path("parts").valueStream().map(JsonNode::asText).toList(),
                 ApiJson.texts(json.path("shared-parts")),
+                json.path("dependents").valueStream().map(JsonNode::asText).toList(),
                 json.path("hazards").valueStream().map(JsonNode::asText).toList()));
     }
 }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param startsAtBoot whether the unit is enabled, or another unit starts it
  * @param parts the units that are managed with it
  * @param sharedParts those among them that another managed unit needs too, each with that unit
+ * @param dependents the services that a regular stop of the unit ends, but that HA neither manages nor contains
  * @param hazards why it could run twice, each with what to do
  */
 public record UnitReport(
@@ -27,6 +28,7 @@ public record UnitReport(
         Confinement confinement,
         List<String> parts,
         Map<String, String> sharedParts,
+        List<String> dependents,
         List<String> hazards) {
     /**
      * Examines a unit.
@@ -70,7 +72,16 @@ public record UnitReport(
                 Confinement.weakest(confinements.values()),
                 ids(family.parts()),
                 sharedParts,
+                dependents(family, families.values()),
                 hazards);
+    }
+
+    private static List<String> dependents(UnitFamily family, Collection<UnitFamily> others) {
+        Set<String> names = new TreeSet<>(family.unit().properties().names("RequiredBy", "BoundBy", "ConsistsOf"));
+        Stream.concat(Stream.of(family), others.stream())
+                .flatMap(each -> each.members().stream())
+                .forEach(member -> names.remove(member.id()));
+        return names.stream().filter(name -> name.endsWith(".service")).toList();
     }
 
     private static Optional<String> uncontrolledWork(UnitFamily family) {

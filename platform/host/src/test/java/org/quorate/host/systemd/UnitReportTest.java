@@ -200,6 +200,19 @@ class UnitReportTest {
         assertThat(report().hazards()).singleElement().asString().contains("/data");
     }
 
+    @Test
+    void servicesThatDependOnTheUnitAreNamedUnlessTheyAreManaged() throws IOException {
+        define(
+                APP,
+                start("sleep 1"),
+                "Wants=part.service",
+                "RequiredBy=job.service other.service app.target",
+                "ConsistsOf=part.service worker.service");
+        define("part.service", "PartOf=app.service");
+
+        assertThat(report("other.service").dependents()).containsExactly("job.service", "worker.service");
+    }
+
     private static String start(String line) {
         return "ExecStartEx={ path=" + line.split(" ")[0] + " ; argv[]=" + line
                 + " ; flags= ; start_time=[n/a] ; status=0/0 }";
