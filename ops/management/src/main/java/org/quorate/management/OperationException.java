@@ -59,6 +59,7 @@ public final class OperationException extends IOException {
         HA_SERVICE_IN_ERROR,
         HA_RULE_EXCEEDS_NODES,
         NODE_EXISTS,
+        NODE_UNKNOWN,
         NODE_ID_UNUSABLE,
         LINK_ADDRESSES_UNUSABLE
     }

@@ -194,7 +194,9 @@ public final class EditableCorosyncConf {
     }
 
     public NodelistEntry requiredNode(String name) throws OperationException {
-        return node(name).orElseThrow(() -> new OperationException("unknown node '" + name + "'"));
+        return node(name)
+                .orElseThrow(() ->
+                        new OperationException(OperationException.Code.NODE_UNKNOWN, "unknown node '" + name + "'"));
     }
 
     /** Returns the sum of the votes of all nodes. */

@@ -187,6 +187,8 @@ public final class JoinServer {
         return switch (code) {
             case NODE_EXISTS ->
                 "give this machine another name, or use 'pvecm replace' if it is a reinstallation of that node";
+            case NODE_UNKNOWN ->
+                "use 'pvecm add' to join as a new node, or give this machine the name of the node that it replaces";
             case NODE_ID_UNUSABLE -> "omit --nodeid to get the lowest free node id";
             case LINK_ADDRESSES_UNUSABLE ->
                 "specify one unused address of this machine for each link of the cluster: --link0 ADDRESS ...";

@@ -24,7 +24,8 @@ class JoinAdviceTest {
         "b, 2, link0, 10.0.0.1, 0, specify one unused address",
         "b, 2, link1, 10.0.1.2, 0, specify one unused address",
         "b, 2, link0, fd00::2, 0, specify one unused address",
-        "uplink, 2, link0, 10.0.0.2, 1, compare with /etc/pve/corosync.conf",
+        "uplink, 2, link0, 10.0.0.2, 1, use 'pvecm add' to join as a new node",
+        "a, 1, link0, 10.0.0.1, 1, compare with /etc/pve/corosync.conf",
     })
     void aRefusedNodeGetsTheAdviceForItsMistake(
             String name, String id, String link, String address, String replaces, String advice) throws IOException {
