@@ -92,7 +92,9 @@ final class JoinChecks {
      *
      * @return the members that are online
      */
-    List<String> complete(JsonNode plan, PeerApi peer, OperatorConsole operator) throws IOException {
+    List<String> complete(
+            JsonNode plan, PeerApi peer, ValidatedParameters parameters, boolean replaces, OperatorConsole operator)
+            throws IOException {
         JoinCheckReport table = new JoinCheckReport();
         table.addAll(plan.path("checks"));
         long needed = ROOM_BYTES
@@ -107,6 +109,10 @@ final class JoinChecks {
                 "free " + (needed >> 20) + " MiB there");
         for (JsonNode unit : plan.path("ha_units")) {
             checkManagedUnit(unit.asText(), table);
+        }
+        // A replacement takes its addresses from the node list, so it has no options to swap.
+        if (!replaces) {
+            new CrossedLinks(managedHost).check(plan, parameters.isOn("force"), table);
         }
         List<String> online = new ArrayList<>();
         Map<String, NetworkAccess.UdpSocket> sockets = new TreeMap<>();

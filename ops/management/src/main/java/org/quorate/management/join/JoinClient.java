@@ -210,7 +210,7 @@ public final class JoinClient {
                     "that node runs Proxmox's pvecm: the links are not tested, and this node's vote counts at once");
             return null;
         }
-        return new JoinChecks(managedHost).complete(plan, peer, operator);
+        return new JoinChecks(managedHost).complete(plan, peer, validatedParameters, replaces, operator);
     }
 
     private JsonNode admit(PeerApi peer, Map<String, String> staged, JoinRecoveryLog journal) throws IOException {

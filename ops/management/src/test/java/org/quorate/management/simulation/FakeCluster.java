@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
@@ -69,9 +68,11 @@ final class FakeCluster {
 
     /** Installs a machine that has the addresses 10.0.0.N, 10.0.1.N and 10.0.2.N. Its name resolves to the first. */
     FakeNode addMachine(String label, String name, int number) {
-        List<IpAddress> addresses = IntStream.range(0, 3)
-                .mapToObj(net -> IpAddress.of("10.0." + net + '.' + number))
-                .toList();
+        return addMachine(label, name, "10.0.0." + number, "10.0.1." + number, "10.0.2." + number);
+    }
+
+    FakeNode addMachine(String label, String name, String... hosts) {
+        List<IpAddress> addresses = Stream.of(hosts).map(IpAddress::of).toList();
         FakeNode node = new FakeNode(this, label, addresses, new TreeMap<>());
         nodes.add(node);
         addName(name, node);

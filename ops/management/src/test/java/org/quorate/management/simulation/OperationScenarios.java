@@ -318,7 +318,7 @@ final class OperationScenarios {
         };
     }
 
-    private static Operation join(String label, boolean replaces, Map<String, String> options) {
+    static Operation join(String label, boolean replaces, Map<String, String> options) {
         return cluster -> {
             Map<String, String> values = new HashMap<>(options);
             values.put("hostname", FIRST);
