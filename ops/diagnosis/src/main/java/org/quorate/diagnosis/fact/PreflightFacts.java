@@ -58,6 +58,7 @@ public record PreflightFacts(
      * @param paths the paths that its definition names, which are compared with those on its present node
      * @param components the units and Docker images that it uses here, or would use
      * @param userIds the ids of the users who own its data on shared storage, by name
+     * @param dataDirectories where its databases keep their data, by their names; empty from an older release
      * @param ports the ports on which it listens, or is configured to; on a standby also those of its socket units
      * @param memoryKib the memory that it uses, or is configured to; 0 if that is not known
      * @param memoryLimitKib its {@code MemoryMax=}; 0 if it has none
@@ -70,13 +71,14 @@ public record PreflightFacts(
             List<PathState> paths,
             List<String> components,
             Map<String, String> userIds,
+            Map<String, String> dataDirectories,
             List<Port> ports,
             long memoryKib,
             long memoryLimitKib,
             long startMs) {
         /** Returns the result for a service that needs nothing of its node. */
         public static Service withoutNeeds(String id) {
-            return new Service(id, List.of(), List.of(), List.of(), List.of(), Map.of(), List.of(), 0, 0, 0);
+            return new Service(id, List.of(), List.of(), List.of(), List.of(), Map.of(), Map.of(), List.of(), 0, 0, 0);
         }
     }
 

@@ -41,6 +41,13 @@ record StandbyComparison(String homeName, PreflightFacts.Service home, Preflight
                         + " writes the shared data with the id " + expected);
             }
         });
+        standby.dataDirectories().forEach((database, directory) -> {
+            String expected = home.dataDirectories().getOrDefault(database, directory);
+            if (!expected.equals(directory)) {
+                problems.add(
+                        database + " has the data directory " + directory + ", but " + homeName + " uses " + expected);
+            }
+        });
         Stream.concat(home.ports().stream(), standby.ports().stream())
                 .flatMap(port -> listeners.stream().filter(port::conflictsWith))
                 // The service inherits what its own socket unit has.

@@ -52,9 +52,7 @@ record ConfigurationTests(Inspection inspection, String starter) {
             case "mariadbd" -> mariadb(program, options(" (--defaults-[\\w-]+=[^\\s$]+)", line), "");
             case "pg_ctlcluster" -> {
                 for (String cluster : Inspection.matches(" (\\d[\\d.]*[-/ ][\\w.-]+) start", line)) {
-                    postgresql(
-                            cluster.replaceFirst("[- ].*|/.*", ""),
-                            "/etc/postgresql/" + cluster.replaceFirst("[-/ ]", "/"));
+                    postgresql(cluster.replaceFirst("[- ].*|/.*", ""), cluster.replaceFirst(".*?[-/ ]", ""));
                 }
             }
             default -> {}
@@ -123,7 +121,12 @@ record ConfigurationTests(Inspection inspection, String starter) {
     /**
      * Inspects a cluster of Debian's postgresql-common. {@code postgres -C} exits before it locks the data directory.
      */
-    private void postgresql(String version, String directory) throws IOException {
+    private void postgresql(String version, String cluster) throws IOException {
+        String database = "PostgreSQL " + version + '/' + cluster;
+        if (inspection.isHome) {
+            noteRunningPostgresql(database, "/run/postgresql/" + version + '-' + cluster + ".pid");
+        }
+        String directory = "/etc/postgresql/" + version + '/' + cluster;
         String user = inspection.requireUser("postgres");
         String top = "/usr/lib/postgresql/" + version;
         if (user.equals(InspectedMachine.ROOT)
@@ -151,7 +154,19 @@ record ConfigurationTests(Inspection inspection, String starter) {
             }
             settings.put(name, value.get().strip());
         }
+        inspection.dataDirectories.putIfAbsent(database, settings.getOrDefault("data_directory", ""));
         postgresqlFiles(top, user, name -> settings.getOrDefault(name, ""));
+    }
+
+    /**
+     * Takes the data directory from the server's command line. The configuration may have changed since the start, and
+     * {@code postgres -C} is not run here if HA mounts the storage.
+     */
+    private void noteRunningPostgresql(String database, String pidFile) throws IOException {
+        for (String pid : Inspection.matches("\\A(\\d+)$", inspection.machine.read(pidFile))) {
+            Inspection.matches("/postgres\0-D\0(/[^\0]*)", inspection.machine.read("/proc/" + pid + "/cmdline"))
+                    .forEach(directory -> inspection.dataDirectories.put(database, directory));
+        }
     }
 
     private void postgresqlFiles(String top, String user, UnaryOperator<String> settings) throws IOException {

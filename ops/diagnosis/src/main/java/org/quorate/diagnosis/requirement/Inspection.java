@@ -38,6 +38,7 @@ final class Inspection {
 
     final Set<String> components = new TreeSet<>();
     final Set<PreflightFacts.Port> ports = new LinkedHashSet<>();
+    final Map<String, String> dataDirectories = new TreeMap<>();
     long memoryKib;
     long memoryLimitKib;
     long startMs;
@@ -232,6 +233,7 @@ final class Inspection {
                 paths.stream().filter(path -> !missing.contains(path.path())).toList(),
                 List.copyOf(components),
                 sharesData ? userIds : Map.of(),
+                dataDirectories,
                 List.copyOf(ports),
                 memoryKib,
                 memoryLimitKib,

@@ -252,6 +252,31 @@ class ServiceRequirementsTest {
         assertProblem(unit("User=54321\n" + start), "none");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "false, true, postgres, /configured",
+        "true, true, postgres, /in use",
+        "true, false, postgres, /in use",
+        "true, false, other, /configured"
+    })
+    void theDataDirectoryIsThatOfTheRunningServerOrElseTheConfiguredOne(
+            boolean isHome, boolean isMountedByHa, String process, String expected) throws IOException {
+        outputs.put("/run/postgresql/15-my-db.pid", "77\n");
+        outputs.put("/proc/77/cmdline", "/usr/lib/postgresql/15/bin/" + process + "\0-D\0/in use\0-c\0a=b\0");
+        outputs.put("/etc/postgresql/15/my-db", "0");
+        ProgramRunner runner = (words, _) -> {
+            String output = words.contains("data_directory")
+                    ? "/configured\n"
+                    : outputs.getOrDefault(words.getLast(), words.getLast() + "\nrwx\n1 0 0 0 0 0");
+            return new Subprocess.ProcessResult(0, output.getBytes(UTF_8), "");
+        };
+        Inspection inspection = new Inspection(new InspectedMachine(runner), isHome);
+        inspection.provided.hasUnknownStorage = isMountedByHa;
+        new ConfigurationTests(inspection, "root").run("/usr/bin/pg_ctlcluster", "pg_ctlcluster 15-my-db start");
+        assertThat(inspection.result("systemd:app.service").dataDirectories())
+                .isEqualTo(Map.of("PostgreSQL 15/my-db", expected));
+    }
+
     @Test
     void onlyTheTargetOfACopyIsCreated() throws IOException {
         assertThat(unit(command(

@@ -7,6 +7,7 @@ import static org.quorate.diagnosis.check.ha.FakePreflight.forecast;
 import static org.quorate.diagnosis.check.ha.FakePreflight.ready;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +51,18 @@ class UnfitStandbyCheckTest {
                 .asString()
                 .contains(expected);
         FakeHaCluster.assertSilent(cluster.set(3, INSPECTION + "paths/0/error", "No such file or directory"));
+    }
+
+    @Test
+    void aDataDirectoryIsComparedOnlyIfBothNodesReportIt() {
+        String directories = INSPECTION + "data_directories";
+        FakeClusterFacts cluster = ready().set(1, directories, Map.of("PostgreSQL 15/main", "/var/lib/db"));
+        FakeHaCluster.assertSilent(cluster);
+        Map<String, String> shared = Map.of("PostgreSQL 15/main", "/srv/db");
+        assertThat(evidence(cluster.set(3, directories, shared)))
+                .containsExactly(
+                        "on pvhp1, PostgreSQL 15/main has the data directory /var/lib/db, but pvhp3 uses /srv/db");
+        FakeHaCluster.assertSilent(cluster.set(1, directories, shared));
     }
 
     @Test
