@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.quorate.ha.plan.Forecast;
+import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.store.PveStore;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -36,6 +37,9 @@ record HaChangeCommand(
         List<Forecast.Change> forecast = dryRun == null ? null : forecast(verb, call, dryRun);
         boolean isBlocked = result.has("blocking-resources");
         String task = verb.request() == HaRequest.MIGRATE ? "migrate" : "relocate";
+        if (result.has("requested-node")) {
+            warnUnlessOnline(result.path("requested-node").asText());
+        }
         if (isBlocked) {
             console.warn(DryRunForecast.refusalOfMove(verb.request(), result));
         } else if (wait != null) {
@@ -62,6 +66,22 @@ record HaChangeCommand(
             }
         }
         return isBlocked ? HaCommandLine.FAILED : 0;
+    }
+
+    /** Proxmox queues a move to any node and succeeds, so a target that the master will refuse is only a warning. */
+    private void warnUnlessOnline(String node) {
+        ManagerStatus status;
+        try {
+            status = snapshot().status();
+        } catch (OperationException _) {
+            // The command is already queued, so it must not be reported as failed.
+            return;
+        }
+        // No node has a state until the first master has written its status.
+        if (!status.nodes.isEmpty() && !status.isOnline(node)) {
+            console.warn("warning: node '" + node + "' has the state '"
+                    + status.stateOf(node).word() + "', and the master refuses a move to a node that is not online");
+        }
     }
 
     /** Reads the password for {@code --password -}, which keeps it out of the list of processes and the shell's history. */

@@ -21,6 +21,7 @@ import org.quorate.ha.config.PropertyValues;
 import org.quorate.ha.status.Disarm;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
+import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.OffConfirmationsJson;
 import org.quorate.ha.status.QuorumRelaxation;
 import org.quorate.ha.status.ServiceState;
@@ -233,6 +234,20 @@ final class HaCommandLineTest {
             entry.target = "node2";
         });
         assertThat(cluster.run("relocate " + WEB + " node3")).isEqualTo(SILENT);
+    }
+
+    @Test
+    void aMoveToANodeInMaintenanceIsQueuedWithAWarning() throws IOException {
+        cluster.runWebAndDatabase();
+        cluster.changeStatus(status -> status.nodes.put("node2", NodeState.MAINTENANCE));
+        String move = "relocate " + WEB + " node2";
+        HaFixture.Result result = cluster.run(move);
+        assertThat(result.status()).isZero();
+        assertThat(result.err()).contains("'node2' has the state 'maintenance'", "the master refuses");
+        assertThat(cluster.read("ha/crm_commands")).contains(move);
+
+        cluster.changeStatus(status -> status.nodes.clear());
+        assertThat(cluster.run(move)).isEqualTo(SILENT);
     }
 
     @Test

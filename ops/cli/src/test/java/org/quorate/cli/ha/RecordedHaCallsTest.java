@@ -28,7 +28,7 @@ final class RecordedHaCallsTest {
         HaFixture cluster = new HaFixture(mount);
         SoftAssertions softly = new SoftAssertions();
         int calls = 0;
-        for (String step : withNothingLost(recording()).split("\n\n")) {
+        for (String step : withWarningsOfMoves(withNothingLost(recording())).split("\n\n")) {
             List<String> lines = step.lines().toList();
             // The last step asks Proxmox's daemon, which is not a part of ha-manager.
             if (!lines.getFirst().startsWith(PROMPT) || lines.getFirst().endsWith("pve-ha-lrm status")) {
@@ -47,7 +47,19 @@ final class RecordedHaCallsTest {
         assertThat(calls).isEqualTo(93);
     }
 
-    /** Proxmox erases what it cannot read, or fails to write the file. These are the only intended differences. */
+    /** Proxmox does not say that its master will refuse these moves. */
+    private static String withWarningsOfMoves(String recording) {
+        String refusal = ", and the master refuses a move to a node that is not online\n";
+        return recording
+                .replace(
+                        " migrate vm:101 node3\n",
+                        " migrate vm:101 node3\n2|warning: node 'node3' has the state 'maintenance'" + refusal)
+                .replace(
+                        " relocate 103 node9\n",
+                        " relocate 103 node9\n2|warning: node 'node9' has the state 'unknown'" + refusal);
+    }
+
+    /** Proxmox erases what it cannot read, or fails to write the file. */
     private static String withNothingLost(String recording) {
         int start = recording.indexOf("# What the original does not know is lost");
         String rest = recording.substring(start);
