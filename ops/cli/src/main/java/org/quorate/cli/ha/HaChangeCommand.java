@@ -73,8 +73,9 @@ record HaChangeCommand(
         ManagerStatus status;
         try {
             status = snapshot().status();
-        } catch (OperationException _) {
+        } catch (OperationException e) {
             // The command is already queued, so it must not be reported as failed.
+            console.warn("warning: cannot tell whether node '" + node + "' is online: " + e.getMessage());
             return;
         }
         // No node has a state until the first master has written its status.
