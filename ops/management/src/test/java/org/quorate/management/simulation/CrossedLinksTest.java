@@ -3,7 +3,6 @@ package org.quorate.management.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.management.simulation.OperationScenarios.add;
 import static org.quorate.management.simulation.OperationScenarios.after;
-import static org.quorate.management.simulation.OperationScenarios.create;
 import static org.quorate.management.simulation.OperationScenarios.firstMachine;
 import static org.quorate.management.simulation.OperationScenarios.given;
 import static org.quorate.management.simulation.OperationScenarios.join;
@@ -24,7 +23,8 @@ class CrossedLinksTest {
     private static final Operation FORCED =
             join("b", false, Map.of("link0", "10.0.1.2", "link1", "10.0.0.2", "force", "1"));
 
-    private final FakeCluster one = withMachine(withMachine(after(firstMachine(), create()), "b", "b", 2), "c", "c", 3);
+    private final FakeCluster one =
+            withMachine(withMachine(after(firstMachine(), OperationScenarios.create()), "b", "b", 2), "c", "c", 3);
 
     private static Operation createWith(String link, String address) {
         return on(
