@@ -138,4 +138,12 @@ class HaContainedWorkloadsTest extends HaWorkloadTestBase {
         assertThat(two.output("cat /proc/$(cat /run/qemu-server/100.pid)/oom_score_adj"))
                 .isEqualTo("0\n");
     }
+
+    @Test
+    @MachineTestStep(from = "workloads")
+    @Order(8)
+    void thePreflightReportsAStandbyWithAnotherDatabase() {
+        three.output("pg_conftool 15 main set data_directory /var/lib/postgresql/other");
+        one.await("ha-manager preflight | grep 'has the data directory /var/lib/postgresql/other, but " + two + "'");
+    }
 }
