@@ -167,8 +167,7 @@ class HaFloatingAddressTest extends HaLeaseTestBase {
                             .allMatch(client -> client.answersAfter(since).stream()
                                     .anyMatch(answer -> answer.server().equals(node)));
         });
-        BootedMachine node = named(
-                managerStatus().path("service_status").path(NGINX).path("node").asText());
+        BootedMachine node = serverOf(NGINX);
         node.output("test -e " + STATE_FILE);
         return node;
     }

@@ -120,6 +120,12 @@ abstract class HaMachinesTestBase extends BootedMachinesTestBase {
         return named(managerStatus().path("master_node").asText());
     }
 
+    /** Returns the machine to which the master has assigned a service. */
+    BootedMachine serverOf(String sid) {
+        return named(
+                managerStatus().path("service_status").path(sid).path("node").asText());
+    }
+
     /** Returns the machine with the most services, apart from the master. */
     BootedMachine busiestFollower() {
         BootedMachine master = master();

@@ -108,9 +108,4 @@ class HaPauseTest extends HaLeaseTestBase {
         assertThat(successor.output(readLock)).isEqualTo(lock);
         assertThat(guardLog(victim)).contains(unit + ", because its ExecStop=");
     }
-
-    private BootedMachine serverOf(String sid) {
-        return named(
-                managerStatus().path("service_status").path(sid).path("node").asText());
-    }
 }

@@ -37,7 +37,7 @@ class HaPreflightTest extends HaLeaseTestBase {
     }
 
     private BootedMachine home() {
-        return named(managerStatus().at("/service_status/" + NGINX + "/node").asText());
+        return serverOf(NGINX);
     }
 
     private List<BootedMachine> standbys() {
