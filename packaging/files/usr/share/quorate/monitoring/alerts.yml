@@ -9,6 +9,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer scrapes"
 
+      - alert: QuorateScrapeWithoutToken
+        expr: quorate_exporter_details_hidden == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is scraped without a valid API token, so the rules about its disks and configuration cannot fire"
+
       - alert: QuorateEngineDown
         expr: quorate_engine_up == 0
         for: 1m

@@ -7,11 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.quorate.agent.acts.DashboardActionHandler;
 import org.quorate.agent.alerts.linux.AlertService;
 import org.quorate.agent.http.Exchange;
 import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.Route;
+import org.quorate.agent.http.Visibility;
+import org.quorate.diagnosis.fact.HealthFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.probe.NodeFactsCollector;
 import org.quorate.diagnosis.probe.Patience;
@@ -42,7 +45,7 @@ final class ApiRoutes {
             "GET " + FactsResponse.PATH,
             RequestSummary.value(
                     "FactsAnswer",
-                    "This node's diagnostic facts; a ticket is required only if the dashboard requires a login"),
+                    "This node's diagnostic facts; without a login, only those about quorum, members, links and services"),
             AccessLevel.ANYBODY,
             ParameterSchema.NONE);
 
@@ -81,6 +84,7 @@ final class ApiRoutes {
     private final RequestAuthenticator authenticator;
     private final LoginHandler logins;
     private final FactsResponse facts;
+    private final FactsResponse health;
     private final DashboardActionHandler acts;
     private final ClusterApi api;
     private final AlertService alerts;
@@ -92,6 +96,7 @@ final class ApiRoutes {
             RequestAuthenticator authenticator,
             LoginHandler logins,
             FactsResponse.Source own,
+            Supplier<NodeFacts> withoutPreflight,
             AlertService alerts) {
         this.managedHost = managedHost;
         this.log = log;
@@ -100,6 +105,7 @@ final class ApiRoutes {
         this.logins = logins;
         this.alerts = alerts;
         this.facts = new FactsResponse(own);
+        this.health = new FactsResponse((_, _, _) -> HealthFacts.of(withoutPreflight.get()));
         this.acts = new DashboardActionHandler(
                 () -> own.gather(NodeFactsCollector.USUAL_BUDGET, Patience.DEFAULT_LIMIT, false), log);
         this.api = new ClusterApi(managedHost, log);
@@ -210,22 +216,29 @@ final class ApiRoutes {
         HttpResponses.send(exchange, status, JSON, body);
     }
 
-    private void requireAccessToFacts(Exchange exchange) throws IOException {
-        if (!authenticator.mayHaveFacts(exchange)) {
+    private Visibility requireAccessToFacts(Exchange exchange) throws IOException {
+        Visibility visibility = authenticator.visibilityOfFacts(exchange);
+        if (visibility == Visibility.NOTHING) {
             throw new OperationException(
                     OperationException.Kind.NOT_LOGGED_IN,
                     "No ticket, and " + RequestAuthenticator.source(exchange)
                             + " is not the address of a cluster node");
         }
+        return visibility;
     }
 
     private byte[][] load(Exchange exchange) throws IOException {
-        requireAccessToFacts(exchange);
+        Visibility _ = requireAccessToFacts(exchange);
         return envelope(LoadQuery.answer());
     }
 
     private byte[][] facts(Exchange exchange) throws IOException {
-        requireAccessToFacts(exchange);
+        if (requireAccessToFacts(exchange) == Visibility.HEALTH
+                || Boolean.parseBoolean(exchange.header(FactsResponse.HEALTH_HEADER))) {
+            // This answer gets no proof. A relay could otherwise make a node of release 1.0 take it for all the facts.
+            exchange.setHeader(FactsResponse.HEALTH_HEADER, "true");
+            return health.enveloped("", "", false);
+        }
         byte[][] body = facts.enveloped(
                 exchange.header(FactsResponse.BUDGET_HEADER),
                 exchange.header(FactsResponse.LIMIT_HEADER),

@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.quorate.agent.alerts.linux.AlertService;
+import org.quorate.agent.dashboard.DashboardHandler;
 import org.quorate.diagnosis.probe.NodeFactsCollector;
 import org.quorate.diagnosis.probe.NodePaths;
-import org.quorate.diagnosis.transport.ClusterFactsCollector;
 import org.quorate.diagnosis.transport.RealClusterFactsCollector;
 import org.quorate.host.ApiSettings;
 import org.quorate.host.HaAutostart;
@@ -109,8 +109,9 @@ public final class ApiService {
         NodeAddresses nodes = new NodeAddresses(StandardPaths.COROSYNC_CONF);
         RouteTables.Machine machine = new RouteTables.Machine(
                 LinuxManagedHost.INSTANCE, RootAccount.PAM, nodes, settings, log, LoginGate.systemLog(log));
-        ClusterFactsCollector forViewers =
-                new RealClusterFactsCollector(collector, RealClusterFactsCollector.Reach.HTTPS);
+        DashboardHandler.Collectors forViewers = new DashboardHandler.Collectors(
+                new RealClusterFactsCollector(collector, RealClusterFactsCollector.Reach.HTTPS),
+                new RealClusterFactsCollector(collector, RealClusterFactsCollector.Reach.HEALTH));
         return new HttpsListeners(
                 log,
                 problems,

@@ -31,7 +31,7 @@ public final class DoctorInspector implements ClusterInspector {
         for (int query = 1; query < MAX_QUERIES && cluster.hasLateAnswer(); query++) {
             cluster = collector.take(PATIENCE);
         }
-        return new Verdicts(cluster);
+        return new Verdicts(cluster.proven());
     }
 
     private record Verdicts(ClusterFacts cluster) implements Inspection {

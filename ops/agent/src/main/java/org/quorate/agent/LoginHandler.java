@@ -13,13 +13,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.agent.http.Exchange;
 import org.quorate.host.ApiClient;
+import org.quorate.host.Hmac;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.keys.RootPasswordChanges;
-import org.quorate.management.keys.Secrets;
 import org.quorate.management.peer.ApiJson;
 
 /** Handles {@code /access/ticket}. */
@@ -64,14 +64,14 @@ final class LoginHandler {
             gate.pass(
                     exchange,
                     user,
-                    () -> Secrets.areEqual(user, JoinToken.userOf(password)) && JoinToken.isOpen(managedHost, user)
+                    () -> Hmac.areEqual(user, JoinToken.userOf(password)) && JoinToken.isOpen(managedHost, user)
                             ? null
                             : "no such user or join token");
             tickets = credentials.current().tickets();
             ticket = tickets.issue(user);
         }
         exchange.markAuthenticated();
-        log.print("successful auth for user '" + user + "' from " + from);
+        log.print("successful auth for user '" + JoinToken.loggable(user) + "' from " + from);
         return ApiJson.object()
                 .put("username", user)
                 .put("ticket", ticket)

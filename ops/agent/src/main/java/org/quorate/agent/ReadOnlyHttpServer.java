@@ -11,6 +11,7 @@ import org.quorate.agent.http.Exchange;
 import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.HttpServer;
 import org.quorate.agent.http.Router;
+import org.quorate.agent.http.Visibility;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.transport.ClusterFactsCollector;
 import org.quorate.management.OperationException;
@@ -26,11 +27,16 @@ public final class ReadOnlyHttpServer implements AutoCloseable {
     private final HttpServer server;
     private final InetSocketAddress address;
 
-    /** Creates the server and starts listening. */
-    public ReadOnlyHttpServer(InetSocketAddress address, ClusterFactsCollector collector, Supplier<NodeFacts> own)
+    /**
+     * Creates the server and starts listening.
+     *
+     * @param showsDetails whether viewers see everything, and not only the cluster's health
+     */
+    public ReadOnlyHttpServer(
+            InetSocketAddress address, boolean showsDetails, ClusterFactsCollector collector, Supplier<NodeFacts> own)
             throws IOException {
         boolean isPrivate = address.getAddress().isLoopbackAddress();
-        Router pages = RouteTables.withoutApi(collector, own);
+        Router pages = RouteTables.withoutApi(showsDetails ? Visibility.EVERYTHING : Visibility.HEALTH, collector, own);
         server = new HttpServer(
                 exchange -> {
                     if (isPrivate

@@ -2,14 +2,18 @@ package org.quorate.agent;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.agent.http.Exchange;
 import org.quorate.agent.http.Route;
+import org.quorate.agent.http.Visibility;
 import org.quorate.base.IpAddress;
 import org.quorate.host.ApiClient;
 import org.quorate.host.ApiSettings;
+import org.quorate.host.PeerProof;
+import org.quorate.host.ProvingNodes;
 import org.quorate.management.OperationException;
 import org.quorate.management.access.ApiTokens;
 import org.quorate.management.api.ClusterApi;
@@ -17,6 +21,7 @@ import org.quorate.management.conf.PercentEncoding;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.LoginTickets;
+import org.quorate.management.peer.ProvingNodeList;
 
 /** Authenticates a request, and decides whether its sender may view the cluster. */
 final class RequestAuthenticator {
@@ -28,6 +33,7 @@ final class RequestAuthenticator {
     private final ManagedHost managedHost;
     private final ClusterCredentials credentials;
     private final NodeAddresses nodes;
+    private final PeerProofHandler peers;
     private final LoginGate gate;
     private final Supplier<ApiSettings> settings;
 
@@ -35,11 +41,13 @@ final class RequestAuthenticator {
             ManagedHost managedHost,
             ClusterCredentials credentials,
             NodeAddresses nodes,
+            PeerProofHandler peers,
             LoginGate gate,
             Supplier<ApiSettings> settings) {
         this.managedHost = managedHost;
         this.credentials = credentials;
         this.nodes = nodes;
+        this.peers = peers;
         this.gate = gate;
         this.settings = settings;
     }
@@ -55,6 +63,16 @@ final class RequestAuthenticator {
      * @throws OperationException if the credentials are invalid
      */
     String user(Exchange exchange) throws IOException {
+        Optional<PeerProofHandler.Proven> peer = peers.verify(exchange);
+        if (peer.isPresent()) {
+            // The holder of the ticket key could sign a ticket of root. The authkey may be known to a daemon that does
+            // not run as root.
+            return switch (peer.get().kind()) {
+                case TICKET_KEY -> LoginTickets.ROOT;
+                case JOIN_TOKEN -> peer.get().secret();
+                case AUTHKEY, ALERTS -> ClusterApi.NOBODY;
+            };
+        }
         String authorization = PercentEncoding.decode(exchange.header("Authorization"));
         Matcher token = TOKEN_HEADER.matcher(authorization);
         if (token.matches()) {
@@ -91,10 +109,19 @@ final class RequestAuthenticator {
         return user;
     }
 
-    /** Returns whether the page is open to everybody, or the sender is root or an auditor. */
-    boolean mayRead(ApiSettings.Page page, Exchange exchange) {
+    /** Returns how much of a page the sender may see. Invalid credentials count as none, so that an expired login still shows the health. */
+    Visibility visibility(ApiSettings.Page page, Exchange exchange) {
+        ApiSettings now = settings.get();
+        boolean isOpen = !now.needsLogin().contains(page);
+        if ((isOpen && now.showsDetails()) || isAuditor(exchange)) {
+            return Visibility.EVERYTHING;
+        }
+        return isOpen ? Visibility.HEALTH : Visibility.NOTHING;
+    }
+
+    private boolean isAuditor(Exchange exchange) {
         try {
-            return !settings.get().needsLogin().contains(page) || mayAudit(user(exchange));
+            return mayAudit(user(exchange));
         } catch (IOException unproven) {
             return false;
         }
@@ -121,11 +148,31 @@ final class RequestAuthenticator {
     }
 
     /**
-     * Returns whether the sender may query this node's facts. Nodes query each other without a login, because a broken cluster may have no
-     * key in common.
+     * Returns how much of this node's facts the sender may see. Any user of a node can send from its address, so that counts only while the
+     * node may run release 1.0, whose doctor sends no credentials.
      */
-    boolean mayHaveFacts(Exchange exchange) {
+    Visibility visibilityOfFacts(Exchange exchange) throws IOException {
         InetAddress from = exchange.remoteAddress();
-        return from.isLoopbackAddress() || nodes.contains(from) || mayRead(ApiSettings.Page.DASHBOARD, exchange);
+        if (peers.verify(exchange)
+                        .filter(peer ->
+                                peer.kind() == PeerProof.Kind.AUTHKEY || peer.kind() == PeerProof.Kind.TICKET_KEY)
+                        .isPresent()
+                || isOfOldNode(from)) {
+            return Visibility.EVERYTHING;
+        }
+        Visibility visibility = visibility(ApiSettings.Page.DASHBOARD, exchange);
+        return visibility == Visibility.NOTHING && (from.isLoopbackAddress() || nodes.contains(from))
+                ? Visibility.HEALTH
+                : visibility;
+    }
+
+    private boolean isOfOldNode(InetAddress address) throws IOException {
+        for (String node : nodes.namesAt(address)) {
+            if (!ProvingNodes.hostNameOf(node).equals(managedHost.name())
+                    && !new ProvingNodeList(managedHost).copyLists(node)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

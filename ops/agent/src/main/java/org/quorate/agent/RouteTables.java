@@ -1,19 +1,18 @@
 package org.quorate.agent;
 
 import java.io.IOException;
-import java.net.HttpURLConnection;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.agent.alerts.linux.AlertService;
 import org.quorate.agent.dashboard.DashboardHandler;
-import org.quorate.agent.http.Exchange;
 import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.Route;
 import org.quorate.agent.http.Router;
+import org.quorate.agent.http.Visibility;
 import org.quorate.agent.metrics.MetricsHandler;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.transport.ClusterFactsCollector;
@@ -42,53 +41,47 @@ final class RouteTables {
     /** Returns the router of the service. */
     static Router withApi(
             Machine machine,
-            ClusterFactsCollector cluster,
+            DashboardHandler.Collectors cluster,
             FactsResponse.Source own,
-            Supplier<NodeFacts> forMetrics,
+            Supplier<NodeFacts> withoutPreflight,
             AlertService alerts)
             throws IOException {
         ClusterCredentials credentials = new ClusterCredentials(machine.host);
         LoginGate gate = new LoginGate(machine.host.time(), machine.nodes, machine.failedLogins);
         // A monitor that keeps sending a revoked token must not delay the logins from its machine.
         LoginGate tokenGate = new LoginGate(machine.host.time(), machine.nodes, machine.failedLogins);
+        PeerProofHandler peers = new PeerProofHandler(machine.host, credentials, alerts::key);
         RequestAuthenticator authenticator =
-                new RequestAuthenticator(machine.host, credentials, machine.nodes, tokenGate, machine.settings);
+                new RequestAuthenticator(machine.host, credentials, machine.nodes, peers, tokenGate, machine.settings);
         LoginHandler logins = new LoginHandler(machine.host, machine.log, credentials, gate, machine.root);
-        ApiRoutes api = new ApiRoutes(machine.host, machine.log, credentials, authenticator, logins, own, alerts);
-        return new Router(Stream.concat(api.routes().stream(), pages(authenticator::mayRead, true, cluster, forMetrics))
-                .toList());
+        List<Route> routes = new ArrayList<>(new ApiRoutes(
+                        machine.host, machine.log, credentials, authenticator, logins, own, withoutPreflight, alerts)
+                .routes());
+        routes.add(peers.route());
+        routes.addAll(
+                pages(page -> exchange -> authenticator.visibility(page, exchange), true, cluster, withoutPreflight));
+        return new Router(routes);
     }
 
     /** Returns the router of the {@link ReadOnlyHttpServer}, which has only the metrics, the description of the API and the dashboard. */
-    static Router withoutApi(ClusterFactsCollector cluster, Supplier<NodeFacts> own) {
-        return new Router(pages((_, _) -> true, false, cluster, own).toList());
+    static Router withoutApi(Visibility visibility, ClusterFactsCollector cluster, Supplier<NodeFacts> own) {
+        return new Router(pages(_ -> _ -> visibility, false, new DashboardHandler.Collectors(cluster, cluster), own));
     }
 
-    private static Stream<Route> pages(
-            BiPredicate<ApiSettings.Page, Exchange> mayRead,
+    private static List<Route> pages(
+            Function<ApiSettings.Page, Visibility.Policy> policies,
             boolean offersActs,
-            ClusterFactsCollector cluster,
+            DashboardHandler.Collectors cluster,
             Supplier<NodeFacts> own) {
-        DashboardHandler dashboard = new DashboardHandler(
-                cluster, exchange -> mayRead.test(ApiSettings.Page.DASHBOARD, exchange), offersActs);
+        Visibility.Policy ofDescription = policies.apply(ApiSettings.Page.OPENAPI);
         return Stream.of(
-                        guarded(
-                                new MetricsHandler(own).routes(),
-                                exchange -> mayRead.test(ApiSettings.Page.METRICS, exchange)),
-                        guarded(OpenApiHandler.routes(), exchange -> mayRead.test(ApiSettings.Page.OPENAPI, exchange)),
-                        dashboard.routes())
-                .flatMap(List::stream);
-    }
-
-    private static List<Route> guarded(List<Route> routes, Predicate<Exchange> mayRead) {
-        Route.Guard guard = exchange -> {
-            boolean isAllowed = mayRead.test(exchange);
-            if (!isAllowed) {
-                HttpResponses.line(
-                        exchange, HttpURLConnection.HTTP_UNAUTHORIZED, "this page needs a login or an API token");
-            }
-            return isAllowed;
-        };
-        return routes.stream().map(route -> route.guardedBy(guard)).toList();
+                        new MetricsHandler(own).routes(policies.apply(ApiSettings.Page.METRICS)),
+                        OpenApiHandler.routes().stream()
+                                .map(route -> route.guardedBy(
+                                        exchange -> HttpResponses.admits(exchange, ofDescription.of(exchange))))
+                                .toList(),
+                        new DashboardHandler(cluster, policies.apply(ApiSettings.Page.DASHBOARD), offersActs).routes())
+                .flatMap(List::stream)
+                .toList();
     }
 }

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.agent.http.Exchange;
@@ -17,6 +18,8 @@ import org.quorate.management.peer.ApiJson;
 
 /** A request and its response in memory. Unlike a socket, it can come from any address. */
 public final class FakeExchange implements Exchange {
+    static final String CHANNEL_BINDING = "0123";
+
     final Map<String, String> responseHeaders = new TreeMap<>();
 
     private final String method;
@@ -91,6 +94,11 @@ public final class FakeExchange implements Exchange {
     @Override
     public InetAddress localAddress() {
         return InetAddress.ofLiteral("192.0.2.2");
+    }
+
+    @Override
+    public Optional<String> channelBinding() {
+        return Optional.of(CHANNEL_BINDING);
     }
 
     @Override

@@ -17,13 +17,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.agent.alerts.linux.AlertService;
+import org.quorate.agent.dashboard.DashboardHandler;
 import org.quorate.agent.http.Router;
 import org.quorate.base.RandomSource;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.transport.ClusterFactsCollector;
 import org.quorate.host.ApiClient;
 import org.quorate.host.ApiSettings;
 import org.quorate.host.ServiceProblemFile;
@@ -45,6 +48,10 @@ final class FakeService implements HostClock, RootAccount {
     private static final KeyPair KEY = KeyPairSource.of(new SecureRandom()).generate(KeyPairSource.Type.RSA_2048);
 
     final List<String> log = new CopyOnWriteArrayList<>();
+
+    /** The number of collections of facts that would have run the HA preflight. */
+    final AtomicInteger preflights = new AtomicInteger();
+
     final ManagedHost host;
     final Router router;
 
@@ -64,15 +71,20 @@ final class FakeService implements HostClock, RootAccount {
             Files.createDirectories(below(directory));
         }
         Files.createSymbolicLink(root.resolve("etc/pve/local"), Path.of("nodes/n1"));
-        NodeAddresses nodes = new NodeAddresses(put("/conf", "nodelist {\n node {\n  ring0_addr: 192.0.2.1\n }\n}\n"));
+        NodeAddresses nodes =
+                new NodeAddresses(put("/conf", "nodelist {\n node {\n  name: n2\n  ring0_addr: 192.0.2.1\n }\n}\n"));
         nodes.update();
         ReloadedSettings settings = new ReloadedSettings(below(ApiSettings.FILE), log::add, ServiceProblemFile.none());
+        ClusterFactsCollector noStream = _ -> {
+            throw new AssertionError("no request here opens the stream");
+        };
         router = RouteTables.withApi(
                 new RouteTables.Machine(host, this, nodes, settings, log::add, log::add),
-                _ -> {
-                    throw new AssertionError("no request here opens the stream");
+                new DashboardHandler.Collectors(noStream, noStream),
+                (_, _, _) -> {
+                    preflights.incrementAndGet();
+                    return facts;
                 },
-                (_, _, _) -> facts,
                 () -> facts,
                 new AlertService(
                         _ -> {

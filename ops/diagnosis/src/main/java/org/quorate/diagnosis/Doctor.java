@@ -132,8 +132,7 @@ public final class Doctor {
                 lines.add("the state of " + node + ": " + nodeQueryResult.failure());
             } else {
                 if (nodeQueryResult.unproven()) {
-                    lines.add("whether the answer of " + node
-                            + " is genuine: it has proven neither the authkey nor its certificate");
+                    lines.add("whether the answer of " + node + " is genuine: it has proven no key of the cluster");
                 }
                 if (ServiceFacts.of(nodeQueryResult.facts()).hasPendingHandshake()) {
                     lines.add("the HTTPS port of " + node + ": " + PortFacts.PENDING + "; ask again in ten seconds");

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -41,8 +42,9 @@ import org.quorate.posix.net.NameResolver;
 
 /**
  * The HTTPS client for the API of another node, which Quorate's agent or Proxmox's pveproxy serves. A node is identified by the fingerprint
- * of its certificate, never by a CA or a name. The client uses no proxy, follows no redirect, and resolves names by libc. Any number of
- * threads may share it.
+ * of its certificate, never by a CA or a name. www-data can present that certificate too, so this is only for servers that cannot give a
+ * {@link PeerProof}; see {@link PeerClient}. The client uses no proxy, follows no redirect, and resolves names by libc. Any number of threads
+ * may share it.
  */
 public final class ApiClient {
     public static final String PREFIX = "/api2/json";
@@ -55,7 +57,7 @@ public final class ApiClient {
     public static final String SERVER = "Quorate";
 
     /** Closes the connections of servers that keep sending, but too slowly. */
-    private static final ScheduledThreadPoolExecutor DEADLINES = new ScheduledThreadPoolExecutor(
+    static final ScheduledThreadPoolExecutor DEADLINES = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("request-deadlines").factory());
 
     static {
@@ -133,7 +135,7 @@ public final class ApiClient {
     }
 
     /** Returns a client with the same trust that talks only to one port. */
-    public ApiClient onPort(int port) {
+    ApiClient onPort(int port) {
         return new ApiClient(List.of(port), port, tls);
     }
 
@@ -143,7 +145,7 @@ public final class ApiClient {
     }
 
     /** Returns a client that accepts any certificate. It must not be given secrets, and its responses may come from anybody. */
-    public static ApiClient unverified() {
+    static ApiClient unverified() {
         return new ApiClient(usualPorts(), ApiSettings.PORT_BESIDE_PVEPROXY, tls(null));
     }
 
@@ -204,10 +206,7 @@ public final class ApiClient {
             Map<String, String> headers,
             Limits limits)
             throws IOException {
-        String form = parameters.entrySet().stream()
-                .map(each -> each.getKey() + '=' + URLEncoder.encode(each.getValue(), UTF_8))
-                .collect(Collectors.joining("&"));
-        Request request = new Request(host, method, path, form, headers, limits);
+        Request request = new Request(host, method, path, form(parameters), headers, limits);
         NotConnectedException first = null;
         for (int port : ports) {
             try {
@@ -220,6 +219,18 @@ public final class ApiClient {
             }
         }
         throw Objects.requireNonNull(first).reason();
+    }
+
+    static String form(Map<String, String> parameters) {
+        return parameters.entrySet().stream()
+                .map(each -> each.getKey() + '=' + URLEncoder.encode(each.getValue(), UTF_8))
+                .collect(Collectors.joining("&"));
+    }
+
+    /** Layers TLS with this client's trust over a connected socket. */
+    SSLSocket secure(Socket plain) throws IOException {
+        return (SSLSocket) tls.getSocketFactory()
+                .createSocket(plain, plain.getInetAddress().getHostAddress(), plain.getPort(), true);
     }
 
     private record Request(
@@ -298,7 +309,7 @@ public final class ApiClient {
     }
 
     /** Computes the first message of a handshake without a network, so that its classes are loaded or get into an AOT cache. */
-    public void warmUp() throws IOException {
+    void warmUp() throws IOException {
         SSLEngine engine = tls.createSSLEngine();
         engine.setUseClientMode(true);
         engine.wrap(

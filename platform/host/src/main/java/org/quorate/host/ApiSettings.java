@@ -29,6 +29,7 @@ import org.quorate.base.IpAddress;
  * @param isListenInherited whether those addresses come from pveproxy's {@code LISTEN_IP}
  * @param listensEverywhere whether the service listens on the wildcard address
  * @param needsLogin the pages that anonymous clients may not read
+ * @param showsDetails whether anonymous clients get all of the other pages, and not only the cluster's health
  */
 public record ApiSettings(
         boolean enabled,
@@ -36,7 +37,8 @@ public record ApiSettings(
         boolean isListenInherited,
         boolean listensEverywhere,
         int port,
-        Set<Page> needsLogin) {
+        Set<Page> needsLogin,
+        boolean showsDetails) {
     public static final Path FILE = Path.of("/etc/quorate/api.conf");
 
     /** The settings of Proxmox's pveproxy, as assignments of a shell. */
@@ -55,7 +57,7 @@ public record ApiSettings(
     private static final Pattern LISTEN_IP = Pattern.compile("(?m)^(?:[^#\\n]*[\\h;])?LISTEN_IP=([^\\s;]*)");
     private static final List<String> KEYS = List.of("enabled", "listen", "port", "login");
 
-    /** The pages that need no login by default. The dashboard includes the facts of the doctor. */
+    /** The pages that show the cluster's health without a login by default. The dashboard includes the facts of the doctor. */
     public enum Page {
         DASHBOARD,
         METRICS,
@@ -64,7 +66,7 @@ public record ApiSettings(
 
     /** Returns the settings of a service that is switched off, and shows nothing to anybody but root. */
     public static ApiSettings off() {
-        return new ApiSettings(false, List.of(), false, false, defaultPort(), EnumSet.allOf(Page.class));
+        return new ApiSettings(false, List.of(), false, false, defaultPort(), EnumSet.allOf(Page.class), false);
     }
 
     private static int defaultPort() {
@@ -94,7 +96,8 @@ public record ApiSettings(
                 settings.isListenInherited,
                 settings.listensEverywhere,
                 settings.port,
-                pages);
+                pages,
+                settings.showsDetails);
     }
 
     private static String text(Path file) throws IOException {
@@ -135,7 +138,13 @@ public record ApiSettings(
             throw new IOException(PVEPROXY_DEFAULTS + ": LISTEN_IP is not a plain IP address; set 'listen' in " + FILE);
         }
         return new ApiSettings(
-                true, Stream.of(address, IpAddress.of("127.0.0.1")).distinct().toList(), true, false, port, needsLogin);
+                true,
+                Stream.of(address, IpAddress.of("127.0.0.1")).distinct().toList(),
+                true,
+                false,
+                port,
+                needsLogin,
+                showsDetails);
     }
 
     /**
@@ -194,6 +203,7 @@ public record ApiSettings(
             }
         }
         Setting listen = settings.get("listen");
+        Setting login = settings.get("login");
         return new ApiSettings(
                 settings.getOrDefault("enabled", new Setting("", "", "yes")).flag(),
                 listen == null ? List.of() : listen.addresses(),
@@ -201,7 +211,8 @@ public record ApiSettings(
                 listen != null && listen.words().stream().anyMatch(Setting::isWildcard),
                 settings.getOrDefault("port", new Setting("", "", Integer.toString(defaultPort)))
                         .port(),
-                settings.getOrDefault("login", new Setting("", "", "none")).pages());
+                login == null ? Set.of() : login.pages(),
+                login != null && login.words().contains("none"));
     }
 
     private record Setting(String place, String key, String value) {

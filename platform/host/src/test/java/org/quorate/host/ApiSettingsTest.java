@@ -23,7 +23,8 @@ class ApiSettingsTest {
 
     @Test
     void anEmptyFileLeavesEverythingOpenOnTheDefaultPort() throws IOException {
-        assertThat(parse("# nothing\n\n")).isEqualTo(new ApiSettings(true, List.of(), false, false, 8006, Set.of()));
+        assertThat(parse("# nothing\n\n"))
+                .isEqualTo(new ApiSettings(true, List.of(), false, false, 8006, Set.of(), false));
     }
 
     @Test
@@ -37,7 +38,9 @@ class ApiSettingsTest {
                         false,
                         false,
                         8443,
-                        Set.of(ApiSettings.Page.METRICS, ApiSettings.Page.OPENAPI)));
+                        Set.of(ApiSettings.Page.METRICS, ApiSettings.Page.OPENAPI),
+                        false));
+        assertThat(parse("login: none").showsDetails()).isTrue();
         assertThat(parse("listen: all").listensEverywhere()).isTrue();
         assertThat(parse("login: all").needsLogin()).containsExactlyInAnyOrder(ApiSettings.Page.values());
     }

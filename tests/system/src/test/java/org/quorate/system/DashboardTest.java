@@ -65,6 +65,7 @@ class DashboardTest {
     private int serve() throws IOException {
         servers.add(new ReadOnlyHttpServer(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                true,
                 _ -> facts(),
                 () -> facts().own().facts()));
         return servers.getLast().address().getPort();

@@ -311,6 +311,10 @@ abstract class DoctorDrillTestBase extends BootedMachinesTestBase {
         try (Browser browser = new Browser(asked.network().inside(List.of()))) {
             String page = "https://127.0.0.1:8006/";
             browser.open(page);
+            browser.await("#log-in:not([hidden])", "Log in");
+            browser.click("#log-in");
+            browser.await("#login[open]", "Log in");
+            browser.press(BootedMachine.PASSWORD + "\uE007");
             browser.await("[data-code='" + drill.finding() + "']", "");
             for (String question : List.of("quorate", "members", "links", "changed", "next")) {
                 assertThat(browser.text('#' + question).lines())

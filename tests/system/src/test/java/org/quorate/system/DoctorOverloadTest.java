@@ -84,6 +84,7 @@ class DoctorOverloadTest extends HaMachinesTestBase {
     private void theOtherReadersAnswer() {
         scrape();
         softly.assertThat(timed(two, "quorate history")).contains("HA on ");
+        two.output("mkdir -p /etc/quorate && echo 'login: none' >/etc/quorate/api.conf");
         softly.assertThat(timed(two, "grep -m1 ^data: <(curl -skNm 90 https://localhost:8006/events 2>&1)"))
                 .contains(OVERLOAD);
     }

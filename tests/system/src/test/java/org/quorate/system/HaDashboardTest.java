@@ -38,8 +38,10 @@ class HaDashboardTest extends HaLeaseTestBase {
             browser = started;
             browser.open("https://127.0.0.1:8006/");
             browser.await("#services[data-level=ok]", "All 3 running");
-            browser.await(".rules", "on different nodes");
+            browser.await("#next", "Needs a login");
             logInAndStopByKeyboard();
+            browser.await(".rules", "on different nodes");
+            assertThat(browser.evaluate("document.cookie").asText()).isEmpty();
             act(ROW + "[data-key=state]", "Start", "", SID + ": start on");
             awaitRunningOn(nodeOf(UNIT));
             moveOnAPhone();
@@ -185,9 +187,11 @@ class HaDashboardTest extends HaLeaseTestBase {
         String script = """
                 (async ({act, parameters, choice}, chosen, token) => {
                   const values = {...parameters, ...choice && {[choice.name]: chosen}};
-                  const {seal} = await (await import('./login.js')).post(`/quorate/acts/${act}`, values);
+                  const {credentials, post} = await import('./login.js');
+                  const {Authorization} = credentials();
+                  const {seal} = await post(`/quorate/acts/${act}`, values);
                   const statuses = [];
-                  for (const sender of [{credentials: 'omit'}, {credentials: 'omit', headers: {Authorization: token}}, {}]) {
+                  for (const sender of [{}, {headers: {Authorization: token}}, {headers: {Authorization}}]) {
                     for (const form of [values, {...values, seal, yes: 1}]) {
                       const request = {...sender, method: 'POST', body: new URLSearchParams(form)};
                       statuses.push((await fetch(`api2/json/quorate/acts/${act}`, request)).status);

@@ -164,7 +164,7 @@ class OldCpuTest extends InteropTest {
         machine.await("echo emulated >/etc/pve/word");
         peer.await("grep -qx emulated /etc/pve/word");
         machine.await("sqlite3 /var/lib/pve-cluster/config.db 'select data from tree' | grep -q emulated");
-        machine.await("curl -fsk https://10.77.0.1:8006/metrics | grep -q ^quorate_exporter_jvm_heap_used_bytes");
+        machine.await("curl -fsk https://10.77.0.1:8006/metrics | grep -q ^quorate_has_quorum");
         machine.await("journalctl -u corosync-notifyd | grep -q quorate");
         run(machine, "corosync-quorumtool -s", "A,V,NMW");
     }

@@ -35,7 +35,10 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
         assertThat(one.output("quorate version")).isEqualTo("Quorate " + version + '\n');
         assertThat(one.output("corosync -v"))
                 .startsWith("Corosync Cluster Engine, version '3.1.7'\nQuorate " + version + ',');
-        one.await("curl -fsk https://10.77.0.1:8006/metrics | grep -F 'version=\"" + version + "\"'");
+        one.await("curl -fsk https://10.77.0.1:8006/metrics | grep -F 'version=\"\"'");
+        one.output("mkdir -p /etc/quorate && echo 'login: none' >/etc/quorate/api.conf");
+        one.output("curl -fsk https://10.77.0.1:8006/metrics | grep -F 'version=\"" + version + "\"'");
+        one.output("rm /etc/quorate/api.conf");
         assertThat(
                         one.output(
                                 ". /usr/share/bash-completion/completions/pvecm; COMP_WORDS=(pvecm add --inv) COMP_CWORD=2; _pvecm; echo $COMPREPLY;"
@@ -174,7 +177,7 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
         String events = "curl -skI https://10.77.0.1:8006/events";
         assertThat(two.output(events)).startsWith("HTTP/1.1 401");
         assertThat(two.output(events + cookie)).startsWith("HTTP/1.1 200");
-        assertThat(two.output(curl + "/quorate/facts")).contains("\"pvhp1\"");
+        assertThat(two.output(curl + "/quorate/facts")).contains("\"pvhp1\"", "\"log\":[]");
         one.output("rm /etc/quorate/dashboard-needs-login");
         assertThat(two.output(curl + "/quorate/corosync-conf -w '%{http_code}' -d word=a -d proof=b"))
                 .endsWith("401");
@@ -232,7 +235,7 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
         String before = three.output(logins);
         three.output(
                 "systemd-run -u relay -p DynamicUser=yes --socket-property=ListenStream=8006 /lib/systemd/systemd-socket-proxyd 10.77.0.2:8006");
-        one.await("setpriv --reuid nobody quorate doctor | grep 'answer of pvhp3 (node 3) is genuine'");
+        one.await("setpriv --reuid nobody quorate doctor | grep 'pvhp3 (node 3): its answer is not authenticated'");
         assertThat(three.output(logins)).isEqualTo(before);
         // On a busy machine the answer by ssh comes too late for the doctor, so only the login is checked.
         one.output("systemd-run -u doctors sh -c 'while :; do quorate doctor --cluster; done'");

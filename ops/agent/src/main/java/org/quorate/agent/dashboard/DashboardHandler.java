@@ -17,6 +17,7 @@ import org.quorate.agent.http.Client;
 import org.quorate.agent.http.Exchange;
 import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.Route;
+import org.quorate.agent.http.Visibility;
 import org.quorate.diagnosis.probe.ProbeDeadline;
 import org.quorate.diagnosis.transport.ClusterFactsCollector;
 
@@ -50,24 +51,28 @@ public final class DashboardHandler {
             Map.entry("ha.js", SCRIPT),
             Map.entry("acts.js", SCRIPT));
 
-    /** Decides who may see the cluster. The page's static files are public. */
-    @FunctionalInterface
-    public interface ViewerPolicy {
-        boolean includes(Exchange exchange) throws IOException;
-    }
+    /**
+     * The sources of the page.
+     *
+     * @param ofHealth for the viewers who see only the health
+     */
+    public record Collectors(ClusterFactsCollector ofEverything, ClusterFactsCollector ofHealth) {}
 
-    private final DashboardUpdateFeed feed;
-    private final ViewerPolicy viewerPolicy;
+    private final DashboardUpdateFeed everything;
+    private final DashboardUpdateFeed health;
+    private final Visibility.Policy viewerPolicy;
     private final boolean offersActs;
     private final Map<Client, Integer> viewers = new ConcurrentHashMap<>();
 
     /**
      * Creates the handler.
      *
+     * @param viewerPolicy decides who may see the cluster. The page's static files are public.
      * @param offersActs whether the same server accepts logins and actions
      */
-    public DashboardHandler(ClusterFactsCollector collector, ViewerPolicy viewerPolicy, boolean offersActs) {
-        this.feed = new DashboardUpdateFeed(collector, PAUSE);
+    public DashboardHandler(Collectors collectors, Visibility.Policy viewerPolicy, boolean offersActs) {
+        this.everything = new DashboardUpdateFeed(collectors.ofEverything, DashboardViewModel::of, PAUSE);
+        this.health = new DashboardUpdateFeed(collectors.ofHealth, DashboardViewModel::ofHealth, PAUSE);
         this.viewerPolicy = viewerPolicy;
         this.offersActs = offersActs;
     }
@@ -110,17 +115,18 @@ public final class DashboardHandler {
 
     private void admit(Exchange exchange) throws IOException {
         exchange.setHeader("Quorate-Acts", offersActs ? "yes" : "no");
-        if (!viewerPolicy.includes(exchange)) {
+        Visibility visibility = viewerPolicy.of(exchange);
+        if (visibility == Visibility.NOTHING) {
             HttpResponses.line(
                     exchange, HttpURLConnection.HTTP_UNAUTHORIZED, "this node shows the cluster only after a login");
         } else if (exchange.method().equals("HEAD")) {
             HttpResponses.send(exchange, HttpURLConnection.HTTP_OK, "text/event-stream", new byte[0]);
         } else {
-            seat(exchange);
+            seat(exchange, visibility == Visibility.EVERYTHING ? everything : health);
         }
     }
 
-    private void seat(Exchange exchange) throws IOException {
+    private void seat(Exchange exchange, DashboardUpdateFeed feed) throws IOException {
         Client client = Client.of(exchange.remoteAddress(), _ -> false);
         try {
             if (viewers.merge(client, 1, Integer::sum) > MOST_VIEWERS) {
@@ -129,7 +135,7 @@ public final class DashboardHandler {
                         HttpURLConnection.HTTP_UNAVAILABLE,
                         "your address has reached its limit of " + MOST_VIEWERS + " viewers");
             } else {
-                stream(exchange);
+                stream(exchange, feed);
             }
         } finally {
             viewers.computeIfPresent(client, (_, count) -> count == 1 ? null : count - 1);
@@ -137,13 +143,13 @@ public final class DashboardHandler {
     }
 
     /** Streams updates to one viewer. If the viewer disconnects, a write fails and ends the stream. */
-    private void stream(Exchange exchange) throws IOException {
+    private static void stream(Exchange exchange, DashboardUpdateFeed feed) throws IOException {
         exchange.setHeader("Content-Type", "text/event-stream");
         exchange.stream(new byte[0]);
         long start = System.nanoTime();
         long seen = 0;
         while (System.nanoTime() - start < STREAM.toNanos()) {
-            DashboardUpdateFeed.Update update = awaitUpdate(exchange, seen);
+            DashboardUpdateFeed.Update update = awaitUpdate(exchange, feed, seen);
             seen = update.number();
             exchange.stream("data: ".getBytes(UTF_8));
             exchange.stream(update.json());
@@ -151,7 +157,8 @@ public final class DashboardHandler {
         }
     }
 
-    private DashboardUpdateFeed.Update awaitUpdate(Exchange exchange, long seen) throws IOException {
+    private static DashboardUpdateFeed.Update awaitUpdate(Exchange exchange, DashboardUpdateFeed feed, long seen)
+            throws IOException {
         Future<DashboardUpdateFeed.Update> update = ProbeDeadline.begin("update", () -> feed.after(seen));
         ProbeDeadline end = ProbeDeadline.fixed(STREAM);
         try {

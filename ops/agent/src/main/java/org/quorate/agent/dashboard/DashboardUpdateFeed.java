@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.probe.Patience;
 import org.quorate.diagnosis.transport.ClusterFactsCollector;
 
@@ -27,6 +29,7 @@ final class DashboardUpdateFeed {
     record Update(long number, long madeNanos, byte[] json) {}
 
     private final ClusterFactsCollector clusterFactsCollector;
+    private final Function<ClusterFacts, DashboardViewModel> view;
     private final Duration pause;
     /** The lock is fair, so that every viewer gets an update before the fastest one starts the next. */
     private final Lock turn = new ReentrantLock(true);
@@ -38,7 +41,9 @@ final class DashboardUpdateFeed {
      *
      * @param pause the time between two collections
      */
-    DashboardUpdateFeed(ClusterFactsCollector collector, Duration pause) {
+    DashboardUpdateFeed(
+            ClusterFactsCollector collector, Function<ClusterFacts, DashboardViewModel> view, Duration pause) {
+        this.view = view;
         this.clusterFactsCollector = collector;
         this.pause = pause;
     }
@@ -75,7 +80,7 @@ final class DashboardUpdateFeed {
         }
         Object content;
         try {
-            content = DashboardViewModel.of(clusterFactsCollector.take(BUDGET, PATIENCE));
+            content = view.apply(clusterFactsCollector.take(BUDGET, PATIENCE));
         } catch (RuntimeException e) {
             content = Map.of("failure", "collecting the cluster state failed: " + e);
         }

@@ -10,6 +10,7 @@ import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.HaUse;
+import org.quorate.diagnosis.fact.HealthFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.RollingFacts;
@@ -21,6 +22,7 @@ import org.quorate.diagnosis.preflight.Preflight;
  * Everything that the page shows for one collection of facts. The format is private to the page and this service, and
  * may change with them.
  *
+ * @param healthOnly whether this is the view without a login, for which the doctor has not run
  * @param node the node that collected the facts
  * @param nowMs the time by that node's clock, in ms since the epoch, like all times here
  * @param verdict the status as a sentence
@@ -31,6 +33,7 @@ import org.quorate.diagnosis.preflight.Preflight;
  * @param expectedVotesWithheld why the page does not offer to change the expected votes; empty if it does
  */
 record DashboardViewModel(
+        boolean healthOnly,
         String cluster,
         String node,
         long nowMs,
@@ -66,27 +69,44 @@ record DashboardViewModel(
     }
 
     static DashboardViewModel of(ClusterFacts facts, DoctorReport report, List<ClusterTimeline.Entry> timeline) {
+        return of(facts, report, timeline, false);
+    }
+
+    /** Returns the view for a client without a login. It is made from reduced facts, so that no panel can show more. */
+    static DashboardViewModel ofHealth(ClusterFacts facts) {
+        DoctorReport noChecks = new DoctorReport(DoctorReport.Status.WELL, List.of(), List.of(), List.of());
+        return of(HealthFacts.of(facts.proven()), noChecks, List.of(), true);
+    }
+
+    private static DashboardViewModel of(
+            ClusterFacts facts, DoctorReport report, List<ClusterTimeline.Entry> timeline, boolean healthOnly) {
         List<ClusterTimeline.Entry> story =
                 timeline.stream().map(entry -> brief(entry, facts)).toList();
         List<NodeCondition> conditions = NodeCondition.all(facts);
         List<LinkMatrix> links = LinkMatrix.all(facts);
         Optional<HaPanel> ha = HaOverview.of(facts).map(HaPanel::of);
-        Optional<Preflight> preflight = HaUse.of(facts) == HaUse.UNUSED ? Optional.empty() : Preflight.of(facts);
+        Optional<Preflight> preflight =
+                healthOnly || HaUse.of(facts) == HaUse.UNUSED ? Optional.empty() : Preflight.of(facts);
         Verdict verdict = Verdict.of(
                 report,
+                healthOnly ? "Log in to see the cause." : "No check has found the cause.",
                 conditions,
                 LinksTile.down(facts, links),
                 ha.map(HaPanel::failures).orElse(List.of()));
         List<NodeStatusCard> nodes = conditions.stream()
                 .map(node -> NodeStatusCard.of(node, facts, verdict))
                 .toList();
+        SummaryTiles tiles = SummaryTiles.of(facts, verdict, nodes, links, story, preflight);
         return new DashboardViewModel(
+                healthOnly,
                 facts.own().facts().settings().text("totem.cluster_name"),
                 facts.own().name(),
                 facts.nowMs(),
                 verdict.level(),
-                verdict.summary(),
-                SummaryTiles.of(facts, verdict, nodes, links, story, preflight),
+                healthOnly && verdict.level() == StatusLevel.OK
+                        ? "Quorum, members, links and services are healthy. The other checks need a login."
+                        : verdict.summary(),
+                healthOnly ? tiles.withHealthOnly() : tiles,
                 RollingFacts.of(facts)
                         .map(each -> RollingBanner.of(each, facts.nowMs(), verdict))
                         .orElse(null),

@@ -2,7 +2,6 @@ package org.quorate.agent.dashboard;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.quorate.diagnosis.Doctor;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.Finding;
@@ -72,8 +71,7 @@ record ShownFinding(
                 DoctorCheckStage.UNEXPLAINED,
                 node,
                 headline,
-                Stream.concat(evidence.stream(), Stream.of("No check has found the cause."))
-                        .toList(),
+                evidence,
                 List.of(),
                 "",
                 "",

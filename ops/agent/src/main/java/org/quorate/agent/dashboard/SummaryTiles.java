@@ -45,6 +45,11 @@ record SummaryTiles(
                 NextRiskTile.answer(facts, links, verdict, preflight).within(verdict));
     }
 
+    SummaryTiles withHealthOnly() {
+        TileContent hidden = new TileContent(StatusLevel.UNKNOWN, "Needs a login", "");
+        return new SummaryTiles(services, quorate, members, links, hidden, hidden);
+    }
+
     /** This tile always links to the timeline, because an event is not a finding. */
     private static TileContent changed(List<ClusterTimeline.Entry> story, ClusterFacts facts, Verdict verdict) {
         if (facts.nodes().stream().allMatch(node -> node.facts().unknown().containsKey(NodeFacts.HISTORY))) {

@@ -22,16 +22,22 @@ record Verdict(StatusLevel level, List<ShownFinding> findings, List<String> unkn
     /**
      * Reconciles the report with what the page has observed.
      *
+     * @param cause the last line of evidence of a failure that the report does not cover
      * @param linksDown a description of each link that is down
      * @param haFailures a description of each failed item in the HA section
      */
-    static Verdict of(DoctorReport report, List<NodeCondition> nodes, List<String> linksDown, List<String> haFailures) {
+    static Verdict of(
+            DoctorReport report,
+            String cause,
+            List<NodeCondition> nodes,
+            List<String> linksDown,
+            List<String> haFailures) {
         List<ShownFinding> findings = new ArrayList<>();
         Stream.concat(report.findings().stream(), report.notes().stream())
                 .forEachOrdered(finding -> findings.add(ShownFinding.of(finding, findings)));
         // While the doctor withholds its judgment, as it does for a node that is starting, the page does too.
         if (report.status() != DoctorReport.Status.UNKNOWN) {
-            addUnexplained(findings, nodes, linksDown, haFailures);
+            addUnexplained(findings, cause, nodes, linksDown, haFailures);
         }
         findings.sort(Comparator.comparing(ShownFinding::level).reversed());
         List<String> unknown = new ArrayList<>(report.unknown());
@@ -49,7 +55,11 @@ record Verdict(StatusLevel level, List<ShownFinding> findings, List<String> unkn
     }
 
     private static void addUnexplained(
-            List<ShownFinding> findings, List<NodeCondition> nodes, List<String> linksDown, List<String> haFailures) {
+            List<ShownFinding> findings,
+            String cause,
+            List<NodeCondition> nodes,
+            List<String> linksDown,
+            List<String> haFailures) {
         List<ShownFinding> reported = List.copyOf(findings);
         for (NodeCondition node : nodes) {
             if (node.level() == StatusLevel.FAILURE && causes(node, reported).isEmpty()) {
@@ -57,24 +67,26 @@ record Verdict(StatusLevel level, List<ShownFinding> findings, List<String> unkn
                         StatusLevel.FAILURE,
                         node.node().id(),
                         node.node().name() + ": " + node.problem(),
-                        List.of(),
+                        List.of(cause),
                         findings));
             }
         }
         // A note may be the acknowledged warning about that link.
         if (!linksDown.isEmpty()
                 && findings.stream().noneMatch(each -> each.level().isProblem() || isPresent(each))) {
-            findings.add(ShownFinding.unexplained(StatusLevel.WARNING, 0, "A link is down", some(linksDown), findings));
+            findings.add(ShownFinding.unexplained(
+                    StatusLevel.WARNING, 0, "A link is down", evidence(linksDown, cause), findings));
         }
         if (!haFailures.isEmpty()
                 && findings.stream().noneMatch(each -> each.level().isProblem())) {
-            findings.add(
-                    ShownFinding.unexplained(StatusLevel.FAILURE, 0, "HA has a failure", some(haFailures), findings));
+            findings.add(ShownFinding.unexplained(
+                    StatusLevel.FAILURE, 0, "HA has a failure", evidence(haFailures, cause), findings));
         }
     }
 
-    private static List<String> some(List<String> lines) {
-        return lines.stream().limit(MOST_EVIDENCE).toList();
+    private static List<String> evidence(List<String> lines, String cause) {
+        return Stream.concat(lines.stream().limit(MOST_EVIDENCE), Stream.of(cause))
+                .toList();
     }
 
     /** Returns whether a finding is about a present fault, and not about a risk or the past. */

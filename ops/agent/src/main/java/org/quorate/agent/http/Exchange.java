@@ -2,6 +2,7 @@ package org.quorate.agent.http;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.Optional;
 
 /** A request and its response. One thread uses it, and each call that waits for the client has a deadline. */
 public interface Exchange {
@@ -25,6 +26,9 @@ public interface Exchange {
     InetAddress remoteAddress();
 
     InetAddress localAddress();
+
+    /** Returns the {@linkplain org.quorate.host.PeerProof#channelBinding channel binding} of the connection, if it has one. */
+    Optional<String> channelBinding() throws IOException;
 
     /** Reads the request body up to this many bytes. */
     byte[] body(int maxBytes) throws IOException;

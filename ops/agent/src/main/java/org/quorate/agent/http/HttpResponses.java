@@ -3,6 +3,7 @@ package org.quorate.agent.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 
 /** Sends responses whose whole body is known. A HEAD request gets only the headers. */
 public final class HttpResponses {
@@ -16,6 +17,14 @@ public final class HttpResponses {
     /** Sends a line of plain text. */
     public static void line(Exchange exchange, int status, String text) throws IOException {
         send(exchange, status, "text/plain; charset=utf-8", (text + '\n').getBytes(UTF_8));
+    }
+
+    /** Returns whether the sender may see anything of a page, and otherwise sends the refusal. */
+    public static boolean admits(Exchange exchange, Visibility visibility) throws IOException {
+        if (visibility == Visibility.NOTHING) {
+            line(exchange, HttpURLConnection.HTTP_UNAUTHORIZED, "this page needs a login or an API token");
+        }
+        return visibility != Visibility.NOTHING;
     }
 
     /** Tells browsers and proxies neither to cache the response nor to guess its type. */

@@ -7,18 +7,21 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.MetaData;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.server.HttpStream;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 import org.quorate.agent.http.ConnectionLimiter.Activity;
+import org.quorate.host.PeerProof;
 
 /** Adapts Jetty's asynchronous request and response to a handler that blocks. */
 final class JettyExchange implements Exchange {
@@ -76,6 +79,13 @@ final class JettyExchange implements Exchange {
     @Override
     public InetAddress localAddress() {
         return local;
+    }
+
+    @Override
+    public Optional<String> channelBinding() throws IOException {
+        return request.getConnectionMetaData().getConnection().getEndPoint() instanceof SslConnection.SslEndPoint tls
+                ? PeerProof.channelBinding(tls.getSslConnection().getSSLEngine().getSession())
+                : Optional.empty();
     }
 
     @Override

@@ -28,7 +28,7 @@ final class MachineMetrics {
                         .map(CorosyncSettings.ConfiguredNode::name)
                         .orElse(node.host()),
                 node.nodeId() == 0 ? "" : node.nodeId(),
-                node.version());
+                samples.showsDetails() ? node.version() : "");
         new TreeSet<>(node.unknown().keySet()).forEach(part -> samples.add(PrometheusMetric.QUORATE_UNKNOWN, 1, part));
         RingFacts ring = node.ring();
         if (ring != null) {

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.quorate.agent.http.Exchange;
 import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.Route;
+import org.quorate.agent.http.Visibility;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.management.OperationException;
 
@@ -33,20 +34,28 @@ public final class MetricsHandler {
         this.facts = facts;
     }
 
-    public List<Route> routes() {
-        return List.of(Route.page(PATH, this::serve), Route.fallback(Route.ANY_METHOD, PATH, exchange -> {
+    public List<Route> routes(Visibility.Policy policy) {
+        Route refusal = Route.fallback(Route.ANY_METHOD, PATH, exchange -> {
             HttpResponses.forbidCachingAndSniffing(exchange);
             HttpResponses.allowOnlyReading(exchange);
             HttpResponses.line(exchange, HttpURLConnection.HTTP_BAD_METHOD, "metrics are read with GET");
-        }));
+        });
+        return List.of(
+                Route.page(PATH, exchange -> serve(exchange, policy.of(exchange))),
+                refusal.guardedBy(exchange -> HttpResponses.admits(exchange, policy.of(exchange))));
     }
 
-    private void serve(Exchange exchange) throws IOException {
+    private void serve(Exchange exchange, Visibility visibility) throws IOException {
+        if (!HttpResponses.admits(exchange, visibility)) {
+            return;
+        }
         HttpResponses.forbidCachingAndSniffing(exchange);
         ScrapeFormat format = ScrapeFormat.accepted(exchange.header("Accept"));
         byte[] text;
         try {
-            text = render(format);
+            text = collect(
+                    visibility == Visibility.EVERYTHING,
+                    samples -> samples.text(format).getBytes(UTF_8));
         } catch (RuntimeException e) {
             HttpResponses.line(
                     exchange,
@@ -57,28 +66,25 @@ public final class MetricsHandler {
         HttpResponses.send(exchange, HttpURLConnection.HTTP_OK, format.contentType(), text);
     }
 
-    private byte[] render(ScrapeFormat format) {
-        return collect(samples -> samples.text(format).getBytes(UTF_8));
-    }
-
     ScrapeSamples scrape() {
-        return collect(samples -> samples);
+        return collect(true, samples -> samples);
     }
 
     /**
      * One scrape is rendered at a time, so that many at once need no more memory than their results. They wait for the
      * facts together, because each has its own time limit.
      */
-    private <T> T collect(Function<ScrapeSamples, T> rendering) {
+    private <T> T collect(boolean showsDetails, Function<ScrapeSamples, T> rendering) {
         long start = System.nanoTime();
         NodeFacts node = facts.get();
         synchronized (this) {
-            return rendering.apply(samples(node, Duration.ofNanos(System.nanoTime() - start)));
+            return rendering.apply(samples(node, showsDetails, Duration.ofNanos(System.nanoTime() - start)));
         }
     }
 
-    private ScrapeSamples samples(NodeFacts node, Duration collection) {
-        ScrapeSamples samples = new ScrapeSamples();
+    private ScrapeSamples samples(NodeFacts node, boolean showsDetails, Duration collection) {
+        ScrapeSamples samples = new ScrapeSamples(showsDetails);
+        samples.add(PrometheusMetric.QUORATE_EXPORTER_DETAILS_HIDDEN, !showsDetails);
         HaClusterMetrics.add(node, collection, samples);
         RingMetrics.add(node, samples);
         LinkMetrics.add(node, samples);

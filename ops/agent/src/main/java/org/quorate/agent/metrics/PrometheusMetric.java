@@ -2,6 +2,7 @@ package org.quorate.agent.metrics;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * All metrics. A metric's name is that of its constant in lower case. Those that end with {@code _total} are counters,
@@ -98,11 +99,18 @@ enum PrometheusMetric {
     QUORATE_PROCESS_CPU_SECONDS_TOTAL("CPU time that the process has used.", "process"),
     QUORATE_PROCESS_RESIDENT_BYTES("Resident memory of the process. With Quorate, this is the whole JVM.", "process"),
     QUORATE_PROCESS_SWAPPED_BYTES("Memory of the process that is in swap.", "process"),
+    QUORATE_EXPORTER_DETAILS_HIDDEN("Whether this scrape lacks the metrics that need a login or an API token."),
     QUORATE_EXPORTER_JVM_HEAP_USED_BYTES(
             "Heap in use in the JVM that serves these metrics, which is not that of corosync."),
     QUORATE_EXPORTER_JVM_HEAP_MAX_BYTES("Heap limit of the JVM that serves these metrics.");
 
     static final String COUNTER_SUFFIX = "_total";
+
+    /** The names of the metrics about quorum, members, links and the states of services. Any other needs a login. */
+    private static final Pattern HEALTH = Pattern.compile(
+            "HA_CLUSTER_.*|QUORATE_(NODE_INFO|UNKNOWN|EXPORTER_DETAILS_HIDDEN"
+                    + "|HAS_QUORUM|VOTES|DEVICE_VOTING|MEMBERS.*|PEER_MEMBER|GROUP_MEMBERS|RINGS_FORMED_TOTAL|CONSENSUS_.*"
+                    + "|LINK_.*|TOKEN.*|MESSAGES_.*|RETRANSMISSIONS_TOTAL|PACKETS_.*|ENGINE_.*|FILESYSTEM_STATE|HA_.*)");
 
     private final String help;
     private final List<String> labels;
@@ -118,6 +126,10 @@ enum PrometheusMetric {
 
     boolean isCounter() {
         return sampleName().endsWith(COUNTER_SUFFIX);
+    }
+
+    boolean isAboutHealth() {
+        return HEALTH.matcher(name()).matches();
     }
 
     String help() {

@@ -14,6 +14,17 @@ final class ScrapeSamples {
      */
     private final Map<PrometheusMetric, Map<String, BigDecimal>> values = new EnumMap<>(PrometheusMetric.class);
 
+    private final boolean showsDetails;
+
+    /** @param showsDetails false to drop the values of the metrics that need a login, and keep only their descriptions */
+    ScrapeSamples(boolean showsDetails) {
+        this.showsDetails = showsDetails;
+    }
+
+    boolean showsDetails() {
+        return showsDetails;
+    }
+
     void add(PrometheusMetric metric, long value, Object... labels) {
         add(metric, BigDecimal.valueOf(value), labels);
     }
@@ -40,7 +51,10 @@ final class ScrapeSamples {
         for (int i = 0; i < labels.length; i++) {
             text.add(metric.labels().get(i) + "=\"" + escaped(labels[i].toString()) + '"');
         }
-        values.computeIfAbsent(metric, _ -> new LinkedHashMap<>()).putIfAbsent(text.toString(), value);
+        Map<String, BigDecimal> series = values.computeIfAbsent(metric, _ -> new LinkedHashMap<>());
+        if (showsDetails || metric.isAboutHealth()) {
+            series.putIfAbsent(text.toString(), value);
+        }
     }
 
     private static String escaped(String label) {

@@ -2,11 +2,13 @@
 import {SIGNS, byId, mark, show} from './dom.js';
 import {clock} from './words.js';
 import * as panels from './panels.js';
-import {logIn} from './login.js';
+import {credentials, logIn} from './login.js';
 import './acts.js';
 
 const QUESTIONS = ['services', 'quorate', 'members', 'links', 'changed', 'next'];
 const SECTIONS = ['chips', 'rolling', 'findings', 'nodes', 'ha', 'matrix', 'token', 'votes', 'files'];
+// The sections that have no content without a login.
+const DETAILED_SECTIONS = ['story-section', 'token-section', 'files-section', 'log-section'];
 // The stream counts as dead after this time, which allows for two of the slowest possible updates and their pauses.
 const SILENCE_MS = 13000;
 const RETRY_MS = 2000;
@@ -73,6 +75,9 @@ function showView(next) {
   showVerdict(view.status, view.verdict);
   showExpectedVotes(view.expectedVotesWithheld);
   byId('ha-section').hidden = !view.answers.services;
+  DETAILED_SECTIONS.forEach(id => byId(id).hidden = view.healthOnly);
+  byId('log-in').hidden = !view.healthOnly || byId('acts-section').hidden;
+  document.body.dataset.healthOnly = view.healthOnly;
   byId('details').hidden = false;
   showNavigation();
 }
@@ -130,11 +135,12 @@ async function follow() {
   let pauseMs = RETRY_MS;
   try {
     watch();
-    const response = await fetch('events', {signal: own.signal});
+    const response = await fetch('events', {signal: own.signal, headers: credentials()});
     byId('acts-section').hidden = response.headers.get('Quorate-Acts') !== 'yes';
     if (response.status === 401) {
       view = undefined;
       byId('details').hidden = true;
+      byId('log-in').hidden = true;
       showUnknown('locked', 'Locked', 'This node shows the cluster only after a login.');
     } else if (!response.ok) {
       showUnknown('lost', 'Refused', `Not live: ${(await response.text()).trim()}.`);
@@ -195,6 +201,7 @@ document.addEventListener('keydown', ({key}) => {
 });
 byId('log-filter').addEventListener('input', showLog);
 byId('outage-login').addEventListener('click', logIn);
+byId('log-in').addEventListener('click', logIn);
 document.addEventListener('login-changed', follow);
 document.addEventListener('visibilitychange', followWhileSeen);
 

@@ -27,7 +27,7 @@ export function chips({ha: panel}) {
   ];
 }
 
-export function ha({ha: panel, failover, nowMs}) {
+export function ha({ha: panel, failover, nowMs, healthOnly}) {
   if (!panel) {
     return hint('Unknown: no node could read the HA state.');
   }
@@ -41,8 +41,7 @@ export function ha({ha: panel, failover, nowMs}) {
       panel.unlisted > 0 && hint(`${panel.unlisted} more services are not listed. `, html('code', {}, 'quorate ha-manager status'), ' shows all.')),
     html('h3', {}, 'Nodes and failover'),
     html('div', {class: 'nodes'}, panel.nodes.map(node => nodeCard(node, failover?.losses.find(loss => loss.node === node.name)))),
-    html('h3', {}, 'Rules'),
-    html('div', {class: 'rules'}, rules(panel.rules)),
+    !healthOnly && [html('h3', {}, 'Rules'), html('div', {class: 'rules'}, rules(panel.rules))],
     html('p', {class: 'hint read-only'}, 'This page has no login and is read-only. To change HA, use ', html('code', {}, 'quorate ha-manager'), '.'),
   ];
 }

@@ -1,18 +1,22 @@
-// Logs root in and out. The ticket is stored in a cookie, as in Proxmox VE. The CSRF token, which changes need, stays in this tab.
+// Logs root in and out. The ticket stays in this tab, and is sent in a header. A browser would send a cookie to every HTTPS service with
+// this host name, whatever its port.
 import {byId} from './dom.js';
 
+const TICKET = 'ticket';
 const TOKEN = 'CSRFPreventionToken';
-const COOKIE = 'path=/; Secure; SameSite=Strict';
 const dialog = byId('login');
 const form = dialog.querySelector('form');
 
-export const isLoggedIn = () => sessionStorage.getItem(TOKEN) !== null;
+export const isLoggedIn = () => sessionStorage.getItem(TICKET) !== null;
+
+// Returns the headers that authenticate a request.
+export const credentials = () => isLoggedIn()
+  ? {Authorization: `PVEAuthCookie=${encodeURIComponent(sessionStorage.getItem(TICKET))}`, [TOKEN]: sessionStorage.getItem(TOKEN)}
+  : {};
 
 // Sends a POST request and returns the data of the response. An error response is thrown, with its HTTP status.
 export async function post(path, parameters) {
-  const response = await fetch(`api2/json${path}`, {
-    method: 'POST', headers: {[TOKEN]: sessionStorage.getItem(TOKEN) ?? ''}, body: new URLSearchParams(parameters),
-  });
+  const response = await fetch(`api2/json${path}`, {method: 'POST', headers: credentials(), body: new URLSearchParams(parameters)});
   const {data, message, errors} = await response.json();
   if (!response.ok) {
     const details = Object.entries(errors ?? {}).map(([name, text]) => `${name}: ${text}`);
@@ -43,7 +47,7 @@ form.addEventListener('submit', async event => {
   button.disabled = true;
   try {
     const login = await post('/access/ticket', new FormData(form));
-    document.cookie = `PVEAuthCookie=${encodeURIComponent(login.ticket)}; ${COOKIE}`;
+    sessionStorage.setItem(TICKET, login.ticket);
     sessionStorage.setItem(TOKEN, login[TOKEN]);
     dialog.close('done');
     changed();
@@ -55,9 +59,22 @@ form.addEventListener('submit', async event => {
 });
 
 byId('logout').addEventListener('click', () => {
-  document.cookie = `PVEAuthCookie=; max-age=0; ${COOKIE}`;
+  // The service also accepts the cookie of pveproxy, and that of an earlier release of this page.
+  document.cookie = 'PVEAuthCookie=; max-age=0; path=/; Secure; SameSite=Strict';
+  sessionStorage.removeItem(TICKET);
   sessionStorage.removeItem(TOKEN);
   changed();
 });
+
+// A plain link would not send the ticket.
+for (const link of document.querySelectorAll('footer a')) {
+  link.addEventListener('click', async event => {
+    if (isLoggedIn()) {
+      event.preventDefault();
+      const response = await fetch(link.href, {headers: credentials()});
+      location.assign(URL.createObjectURL(new Blob([await response.text()], {type: 'text/plain; charset=utf-8'})));
+    }
+  });
+}
 
 byId('logout').hidden = !isLoggedIn();

@@ -27,6 +27,7 @@ class DashboardHandlerTest {
     DashboardHandlerTest() throws IOException {
         server = new ReadOnlyHttpServer(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                true,
                 _ -> facts,
                 () -> facts.own().facts());
     }

@@ -24,7 +24,7 @@ class DashboardUpdateFeedTest {
 
     @Test
     void oneSurveyServesAllAndNoneIsMadeForNobody() throws Exception {
-        DashboardUpdateFeed feed = new DashboardUpdateFeed(this::counted, Duration.ofHours(1));
+        DashboardUpdateFeed feed = new DashboardUpdateFeed(this::counted, DashboardViewModel::of, Duration.ofHours(1));
         assertThat(surveys).hasValue(0);
         try (ExecutorService viewers = Executors.newCachedThreadPool()) {
             for (Future<Long> number : viewers.invokeAll(
@@ -44,6 +44,7 @@ class DashboardUpdateFeedTest {
                     }
                     return counted(budget);
                 },
+                DashboardViewModel::of,
                 Duration.ZERO);
         assertThat(new String(feed.after(0).json(), UTF_8)).contains("\"failure\":", "no luck");
         assertThat(new String(feed.after(1).json(), UTF_8))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.quorate.agent.FakeHaFacts;
 import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.DoctorReport.Status;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
@@ -124,5 +125,28 @@ class DashboardViewModelTest {
     void theExpectedVotesAreOfferedIfTheOtherNodesReportThatCorosyncIsStopped() {
         cluster.withoutEngine.addAll(List.of(2L, 3L));
         assertThat(page(Status.WELL).expectedVotesWithheld()).isEmpty();
+    }
+
+    @Test
+    void theViewWithoutALoginShowsAFailureButNeitherItsCauseNorVersions() {
+        DashboardClusterFixture three = new DashboardClusterFixture(3);
+        three.ha = new FakeHaFacts(System.currentTimeMillis(), "n").facts();
+        DashboardViewModel healthy = DashboardViewModel.ofHealth(three.facts());
+        assertThat(healthy.status()).isEqualTo(StatusLevel.OK);
+        assertThat(healthy.verdict()).contains("The other checks need a login");
+        assertThat(healthy.answers().services())
+                .extracting(TileContent::headline)
+                .isEqualTo("The service is running");
+        assertThat(healthy.nodes()).allMatch(node -> node.versions().isEmpty());
+        assertThat(healthy.failover()).isNull();
+
+        three.withoutEngine.add(3L);
+        DashboardViewModel failed = DashboardViewModel.ofHealth(three.facts());
+        assertThat(failed.status()).isEqualTo(StatusLevel.FAILURE);
+        assertThat(failed.answers().members().headline()).isEqualTo("2 of 3 nodes");
+        assertThat(failed.findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.code()).isEmpty();
+            assertThat(finding.evidence()).containsExactly("Log in to see the cause.");
+        });
     }
 }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.FakeExchange;
 import org.quorate.agent.http.Router;
+import org.quorate.agent.http.Visibility;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.NodeFacts;
 
@@ -29,7 +30,7 @@ class MetricsHandlerTest {
     private static Reply ask(Supplier<NodeFacts> facts, String method, String accept) throws IOException {
         FakeExchange exchange =
                 new FakeExchange(method + ' ' + MetricsHandler.PATH, "", "127.0.0.1").with("Accept", accept);
-        new Router(new MetricsHandler(facts).routes()).handle(exchange);
+        new Router(new MetricsHandler(facts).routes(_ -> Visibility.EVERYTHING)).handle(exchange);
         return new Reply(exchange.status(), exchange.responseHeader("Content-Type"), exchange.responseText());
     }
 

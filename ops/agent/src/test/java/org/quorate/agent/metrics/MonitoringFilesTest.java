@@ -100,6 +100,7 @@ class MonitoringFilesTest {
         well.put("quorate_ha_last_reset_timestamp_seconds", "-86400");
         trials.add("well", well);
         fires("QuorateNodeUnreachable", "up", "0");
+        fires("QuorateScrapeWithoutToken", "quorate_exporter_details_hidden", "1");
         fires("QuorateEngineDown", "quorate_engine_up", "0");
         fires(
                 "QuorateNoQuorum",

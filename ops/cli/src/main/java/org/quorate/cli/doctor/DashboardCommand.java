@@ -12,6 +12,7 @@ import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.selection.DiagnosisTargetOptions;
 import org.quorate.diagnosis.probe.NodeFactsCollector;
 import org.quorate.diagnosis.transport.ClusterFactsCollector;
+import org.quorate.host.ApiSettings;
 import org.quorate.posix.net.NameResolver;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,7 +31,8 @@ public final class DashboardCommand implements Callable<Integer> {
             names = "--listen",
             paramLabel = "ADDRESS:PORT",
             description = "Default 127.0.0.1:8016; port 0 picks a free port. There is no login:"
-                    + " anyone who can reach the address can see the cluster.")
+                    + " on another address than a loopback address, everybody sees the cluster's health,"
+                    + " or everything if /etc/quorate/api.conf has 'login: none'.")
     private String listen = "127.0.0.1:8016";
 
     @Override
@@ -51,15 +53,17 @@ public final class DashboardCommand implements Callable<Integer> {
         if (address.isUnresolved()) {
             throw new CommandFailure("cannot listen on " + listen + ": '" + host + "' resolves to no address");
         }
-        ClusterFactsCollector collector = diagnosisTargetOptions.surveyForViewers();
+        boolean isPublic = !address.getAddress().isLoopbackAddress();
+        boolean showsDetails = !isPublic || isOpenToEverybody();
+        ClusterFactsCollector collector = diagnosisTargetOptions.surveyForViewers(showsDetails);
         NodeFactsCollector nodeFactsCollector = diagnosisTargetOptions.gatherer();
         try (ReadOnlyHttpServer server =
-                new ReadOnlyHttpServer(address, collector, nodeFactsCollector::gatherForMetrics)) {
+                new ReadOnlyHttpServer(address, showsDetails, collector, nodeFactsCollector::gatherForMetrics)) {
             System.out.println("http://" + host + ':' + server.address().getPort() + '/');
             System.out.flush();
-            if (!address.getAddress().isLoopbackAddress()) {
-                System.err.println(
-                        "Anyone who can reach this address can see the cluster's names, addresses and logs, unencrypted.");
+            if (isPublic) {
+                System.err.println("Anyone who can reach this address can see the cluster's "
+                        + (showsDetails ? "names, addresses and logs" : "health") + ", unencrypted.");
             }
             // Wait until a signal terminates the process.
             Thread.currentThread().join();
@@ -68,5 +72,14 @@ public final class DashboardCommand implements Callable<Integer> {
                     "cannot listen on " + listen + ": " + e.getMessage() + "; choose another with --listen");
         }
         return ExitCode.OK;
+    }
+
+    private static boolean isOpenToEverybody() throws CommandFailure {
+        try {
+            ApiSettings settings = ApiSettings.read(ApiSettings.FILE);
+            return settings.showsDetails() && settings.needsLogin().isEmpty();
+        } catch (IOException e) {
+            throw new CommandFailure(String.valueOf(e.getMessage()));
+        }
     }
 }

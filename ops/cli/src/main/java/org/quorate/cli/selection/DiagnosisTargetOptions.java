@@ -85,9 +85,16 @@ public final class DiagnosisTargetOptions {
         return survey(asksOthers, true);
     }
 
-    /** Returns a collector on behalf of anonymous viewers, who must not cause ssh logins. */
-    public ClusterFactsCollector surveyForViewers() throws CommandFailure {
-        return survey(true, false);
+    /**
+     * Returns a collector on behalf of anonymous viewers, who must not cause ssh logins.
+     *
+     * @param needsDetails false for viewers who see only the health, and must not make root run the HA preflight either
+     */
+    public ClusterFactsCollector surveyForViewers(boolean needsDetails) throws CommandFailure {
+        NodeFactsCollector collector = gatherer();
+        return needsDetails || !gatherers.isEmpty()
+                ? survey(true, false)
+                : new RealClusterFactsCollector(collector, RealClusterFactsCollector.Reach.HEALTH);
     }
 
     private ClusterFactsCollector survey(boolean asksOthers, boolean mayUseSsh) throws CommandFailure {

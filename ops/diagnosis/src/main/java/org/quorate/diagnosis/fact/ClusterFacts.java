@@ -73,7 +73,7 @@ public record ClusterFacts(
                                         each.name(),
                                         null,
                                         each.address(),
-                                        "its answer is not authenticated",
+                                        NodeQueryResult.NOT_PROVEN,
                                         0,
                                         true)
                                 : each)

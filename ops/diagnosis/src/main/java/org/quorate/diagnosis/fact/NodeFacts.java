@@ -269,6 +269,19 @@ public record NodeFacts(
                 && tree.settings().nodes().stream().anyMatch(node -> node.name().equals(host));
     }
 
+    /** Returns whether the machine has no corosync.conf, no running corosync, and no cluster in its /etc/pve, which it may lack. */
+    public boolean hasNoCluster() {
+        return conf == null
+                && ring == null
+                && !unknown.containsKey(CONF)
+                && (tree == null
+                        ? !unknown.containsKey(TREE)
+                        : tree.isAnswering()
+                                && tree.settings().nodes().isEmpty()
+                                && !tree.changing()
+                                && !tree.hasJoinJournal());
+    }
+
     /** Returns whether the node is overloaded or, for an older release, whether a high load has cost it facts. */
     public boolean isOverloaded() {
         return machine != null

@@ -28,6 +28,12 @@ public record NodeQueryResult(
     /** The failure for such a machine if its answer is not authenticated. */
     public static final String CLAIMS_OTHER_CLUSTER = "it claims to belong to another cluster";
 
+    /** The failure for a machine without a cluster whose answer is not authenticated. */
+    public static final String CLAIMS_NO_CLUSTER = "it claims to belong to no cluster";
+
+    /** The failure for any other answer that was discarded because it is not authenticated. */
+    public static final String NOT_PROVEN = "its answer is not authenticated";
+
     /** The failure of a node that was left out on purpose. */
     public static final String NOT_QUERIED = "not queried";
 
@@ -55,7 +61,7 @@ public record NodeQueryResult(
 
     /** Returns whether the facts were discarded, because the machine that answered is a node of another cluster. */
     public boolean isForeign() {
-        return facts == null && (failure.startsWith(OF_CLUSTER) || failure.equals(CLAIMS_OTHER_CLUSTER));
+        return facts == null && (failure.startsWith(OF_CLUSTER) || failure.startsWith(CLAIMS_OTHER_CLUSTER));
     }
 
     /** Returns this failure, after a query over ssh has failed too. */

@@ -14,12 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.host.PeerClient;
 
 /**
  * The deadline by which a probe or a query must finish. Its budget runs on the {@link ProbeClock}, so it is stretched
  * on an overloaded machine. Its limit runs in real time, and ends every wait. It is thread-safe.
  */
-public final class ProbeDeadline {
+public final class ProbeDeadline implements PeerClient.Deadline {
     private static final long MS = 1_000_000;
 
     /** A waiting thread looks at the clock this often, because the load changes. */
@@ -87,6 +88,7 @@ public final class ProbeDeadline {
         return Duration.ofNanos(Math.max(MS, expectedNanos()));
     }
 
+    @Override
     public boolean isOver() {
         return expectedNanos() <= 0;
     }
@@ -135,6 +137,7 @@ public final class ProbeDeadline {
     }
 
     /** Returns the failure of a wait that this deadline has ended. Its message says whether the budget was used up. */
+    @Override
     public DeadlineExceededException exceeded() {
         return new DeadlineExceededException(budgetLeftNanos() < MS ? NodeFacts.LATE : NodeFacts.STARVED);
     }

@@ -39,9 +39,7 @@ final class FactsClient {
             ProbeDeadline deadline) {
         NodeQueryResult result;
         try {
-            result = new HttpsFactsQuery(
-                            site, own, node, reach == RealClusterFactsCollector.Reach.ROUTINE, deadline.less(MARGIN_MS))
-                    .ask();
+            result = new HttpsFactsQuery(site, own, node, reach, deadline.less(MARGIN_MS)).ask();
         } catch (IOException e) {
             result = failed(node, String.valueOf(e.getMessage()));
         }

@@ -9,12 +9,14 @@ import java.util.HexFormat;
 import java.util.Optional;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.host.Hmac;
+import org.quorate.host.PeerProof;
 import org.quorate.host.Sha256;
 import org.quorate.host.StandardPaths;
 
 /**
  * Proves with the cluster's authkey that a response comes from a node. The proof covers the challenge of the query, so it cannot be
- * replayed, and the address that was asked, so an impostor cannot pass on the response of another node.
+ * replayed, and the address that was asked, so an impostor cannot pass on the response of another node. This is for the nodes of release 1.0,
+ * which know no {@link PeerProof}.
  */
 public final class FactsProof {
     /** The request header with a random text. */
@@ -22,11 +24,6 @@ public final class FactsProof {
 
     /** The response header with the proof. */
     public static final String PROOF_HEADER = "Quorate-Proof";
-
-    /** corosync refuses a shorter key, and uses no more than the maximum. */
-    private static final int MIN_KEY_BYTES = 128;
-
-    private static final int MAX_KEY_BYTES = 4096;
 
     private FactsProof() {}
 
@@ -38,7 +35,7 @@ public final class FactsProof {
      */
     public static Optional<String> of(CorosyncSettings settings, String challenge, InetAddress server, byte[]... body) {
         byte[] key = key(settings);
-        if (key.length < MIN_KEY_BYTES) {
+        if (!PeerProof.Kind.AUTHKEY.accepts(key)) {
             return Optional.empty();
         }
         return Optional.of(Hmac.proof(
@@ -47,14 +44,15 @@ public final class FactsProof {
                 HexFormat.of().formatHex(server.getAddress()) + ' ' + Sha256.hex(body) + ' ' + challenge));
     }
 
-    private static byte[] key(CorosyncSettings settings) {
+    /** Returns the authkey, or no bytes if this process cannot read it. */
+    static byte[] key(CorosyncSettings settings) {
         String named = settings.text("totem.keyfile");
         Path file = named.isEmpty() ? StandardPaths.AUTHKEY : Path.of(named);
         if (!Files.isRegularFile(file)) {
             return new byte[0];
         }
         try (InputStream key = Files.newInputStream(file)) {
-            return key.readNBytes(MAX_KEY_BYTES);
+            return key.readNBytes(PeerProof.MAX_AUTHKEY_BYTES);
         } catch (IOException onlyForRoot) {
             return new byte[0];
         }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.fact.HealthFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.probe.FactsJson;
 import org.quorate.diagnosis.probe.NodeFactsCollector;
@@ -33,6 +34,9 @@ public final class FactsResponse {
 
     /** The request header that is {@code true} in a routine examination. Older releases ignore it. */
     public static final String ROUTINE_HEADER = "Quorate-Routine";
+
+    /** The header that is {@code true} in a request for the {@link HealthFacts} alone, and in a response that has no more. */
+    public static final String HEALTH_HEADER = "Quorate-Health-Only";
 
     /** The limit for an older release, which does not wait for an overloaded node. */
     private static final Duration LEAST_LIMIT = NodeFactsCollector.LONGEST_BUDGET.plusMillis(200);

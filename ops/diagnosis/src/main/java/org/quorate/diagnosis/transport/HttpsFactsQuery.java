@@ -4,73 +4,44 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.quorate.base.IpAddress;
 import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.probe.FactsJson;
 import org.quorate.diagnosis.probe.NodePaths;
 import org.quorate.diagnosis.probe.PmxcfsProbe;
 import org.quorate.diagnosis.probe.ProbeDeadline;
-import org.quorate.ha.store.Members;
+import org.quorate.diagnosis.transport.RealClusterFactsCollector.Reach;
 import org.quorate.host.ApiClient;
-import org.quorate.host.ApiSettings;
+import org.quorate.host.PeerClient;
+import org.quorate.host.PeerConnection;
+import org.quorate.host.PeerProof;
+import org.quorate.host.ProvingNodes;
 import org.quorate.posix.net.NameResolver;
 
 /**
- * Asks the quorate-api service of one node for its facts. The connection accepts any certificate, because a broken node must still be
- * able to report; it carries nothing but the query. The answer counts as proven if the node shows that it has the authkey, or presents the
- * certificate that the local {@code /etc/pve} has for it.
+ * Asks the quorate-api service of one node for its facts. The node may prove either the authkey or the ticket key, because a broken node has
+ * often lost one of them. A server that proves neither is asked without credentials, as a node of an earlier release must be.
  */
 final class HttpsFactsQuery {
-    /** The head start that each link has over the next one. */
-    private static final int STAGGER_MS = 100;
-
-    private static final int CONNECT_MS = 1500;
-
-    /** The head start of the likeliest port, which saves pveproxy most of the requests that it would refuse. */
-    private static final Duration PORT_HEAD_START = Duration.ofMillis(700);
-
-    /** Setting up TLS takes a new JVM half a second, so one thread does it, once, while the first connections are opened. */
-    private static final Future<ApiClient> CLIENT = ProbeDeadline.begin("tls", ApiClient::unverified);
-
-    /** Where each node has last given a proven answer, by its name. */
-    private static final Map<String, Endpoint> REMEMBERED = new ConcurrentHashMap<>();
-
-    private record Endpoint(String address, int port) {}
-
-    /** The result of asking one port. It has no answer if that failed. */
-    private record Outcome(int port, @Nullable NodeQueryResult answer, String failure) {}
+    /** Setting up TLS takes a new JVM half a second, so one thread does it, once. */
+    private static final Future<PeerClient> CLIENT =
+            ProbeDeadline.begin("tls", () -> new PeerClient(Duration.ofMillis(1500)));
 
     private final NodePaths site;
     private final CorosyncSettings own;
     private final CorosyncSettings.ConfiguredNode node;
-    private final boolean isRoutine;
+    private final Reach reach;
     private final ProbeDeadline deadline;
 
     /**
@@ -82,186 +53,98 @@ final class HttpsFactsQuery {
             NodePaths site,
             CorosyncSettings own,
             CorosyncSettings.ConfiguredNode node,
-            boolean isRoutine,
+            Reach reach,
             ProbeDeadline deadline) {
         this.site = site;
         this.own = own;
         this.node = node;
-        this.isRoutine = isRoutine;
+        this.reach = reach;
         this.deadline = deadline;
     }
 
-    /** Asks the ports that the service may have: that of this node's service, and the two defaults. */
     NodeQueryResult ask() throws IOException {
-        Endpoint known = REMEMBERED.get(node.name());
-        int local = ApiSettings.localPort();
-        return ask(Stream.of(
-                        known == null ? local : known.port,
-                        local,
-                        ApiSettings.PORT_BESIDE_PVEPROXY,
-                        ApiSettings.STANDARD_PORT)
-                .distinct()
-                .toList());
-    }
-
-    /** Returns the first proven answer, or else an unproven one. The ports are asked in parallel, because any of them may stall. */
-    NodeQueryResult ask(List<Integer> ports) throws IOException {
-        BlockingQueue<Outcome> outcomes = new LinkedBlockingQueue<>();
-        List<Outcome> received = new ArrayList<>();
-        start(ports.getFirst(), outcomes);
-        Outcome next = poll(
-                outcomes,
-                ProbeDeadline.of(Collections.min(List.of(PORT_HEAD_START, deadline.left())), deadline.limit()));
-        if (next == null || !isProven(next)) {
-            ports.stream().skip(1).forEach(port -> start(port, outcomes));
-        }
-        while (next != null || (next = poll(outcomes, deadline)) != null) {
-            if (next.answer != null && isProven(next)) {
-                REMEMBERED.put(node.name(), new Endpoint(next.answer.address(), next.port));
-                return next.answer;
-            }
-            received.add(next);
-            if (received.size() == ports.size()) {
-                break;
-            }
-            next = null;
-        }
-        received.sort(Comparator.comparingInt(outcome -> ports.indexOf(outcome.port)));
-        for (Outcome outcome : received) {
-            if (outcome.answer != null) {
-                return outcome.answer;
-            }
-        }
-        boolean hasFirst = !received.isEmpty() && received.getFirst().port == ports.getFirst();
-        throw new IOException("port " + ports.getFirst() + ": "
-                + (hasFirst ? received.getFirst().failure : deadline.exceeded().getMessage()));
-    }
-
-    private static boolean isProven(Outcome outcome) {
-        return outcome.answer != null && !outcome.answer.unproven();
-    }
-
-    private static @Nullable Outcome poll(BlockingQueue<Outcome> outcomes, ProbeDeadline until)
-            throws InterruptedIOException {
-        try {
-            Outcome next;
-            do {
-                next = outcomes.poll(until.nextWaitNanos(), TimeUnit.NANOSECONDS);
-            } while (next == null && !until.isOver());
-            return next;
-        } catch (InterruptedException stop) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
-        }
-    }
-
-    private void start(int port, BlockingQueue<Outcome> outcomes) {
-        Future<Boolean> _ = ProbeDeadline.begin("asking", () -> {
-            try {
-                return outcomes.add(new Outcome(port, query(new Endpoint(openAddress(port), port)), ""));
-            } catch (IOException | RuntimeException e) {
-                return outcomes.add(new Outcome(port, null, String.valueOf(e.getMessage())));
+        PeerClient.Peer peer = new PeerClient.Peer(
+                node.name(), ManagementAddresses.withLinks(site, node), !ProvingNodes.lists(node.name()));
+        List<Integer> ports = PeerClient.usualPorts();
+        CountDownLatch arrival = new CountDownLatch(1);
+        LoadQuery.accompany(arrival, deadline, () -> {
+            try (PeerConnection connection = connect(peer, ports)) {
+                return connection.send("GET", LoadQuery.PATH, Map.of(), Map.of(), limits(LoadQuery.MAX_RESPONSE_BYTES));
             }
         });
-    }
-
-    /** Falls back to the address of the node's name, because pve-firewall admits only the management network to the port. */
-    private String openAddress(int port) throws IOException {
-        Endpoint known = REMEMBERED.get(node.name());
-        List<String> links = List.copyOf(node.addresses().values());
-        if (known != null && !links.contains(known.address)) {
-            return firstOpen(
-                    Stream.concat(managementAddress(site, node, deadline).stream(), links.stream())
-                            .toList(),
-                    port);
-        }
-        try {
-            return firstOpen(links, port);
-        } catch (IOException closed) {
-            Optional<String> other =
-                    port == ApiSettings.STANDARD_PORT ? Optional.empty() : managementAddress(site, node, deadline);
-            if (other.isEmpty() || links.contains(other.get())) {
-                throw closed;
-            }
-            return firstOpen(List.of(other.get()), port);
-        }
-    }
-
-    static Optional<String> managementAddress(
-            NodePaths site, CorosyncSettings.ConfiguredNode node, ProbeDeadline deadline) {
-        try {
-            return Members.parse(PmxcfsProbe.firstOf(site, deadline, Members.FILE))
-                    .addressOf(node.name())
-                    .filter(address -> IpAddress.parse(address) != null);
-        } catch (IOException noMount) {
-            return Optional.empty();
-        }
-    }
-
-    /** Returns the first address that accepts a connection. They are tried in parallel, so that a dead link does not use up the time. */
-    private String firstOpen(List<String> addresses, int port) throws IOException {
-        CompletableFuture<String> first = new CompletableFuture<>();
-        AtomicInteger left = new AtomicInteger(addresses.size());
-        for (String address : addresses) {
-            Future<Boolean> _ = ProbeDeadline.begin("connecting", () -> {
-                Thread.sleep((long) STAGGER_MS * addresses.indexOf(address));
-                try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-                    if (!first.isDone()) {
-                        socket.connect(new InetSocketAddress(NameResolver.numeric(address), port), CONNECT_MS);
-                    }
-                    return first.complete(address);
-                } catch (IOException e) {
-                    return left.decrementAndGet() == 0 && first.completeExceptionally(e);
-                }
-            });
-        }
-        return deadline.await(first);
-    }
-
-    private NodeQueryResult query(Endpoint endpoint) throws IOException {
-        long sentMs = System.currentTimeMillis();
-        String challenge = UUID.randomUUID().toString();
-        InetAddress server = InetAddress.ofLiteral(NameResolver.numeric(endpoint.address));
-        ApiClient.Response response =
-                request(deadline.await(CLIENT).onPort(endpoint.port), server.getHostAddress(), challenge);
-        if (response.status() != HttpURLConnection.HTTP_OK) {
-            throw new IOException(
-                    "HTTP status " + response.status() + ": the service is not quorate-api, or is an older release");
-        }
-        String shown = response.headers().getOrDefault(FactsProof.PROOF_HEADER, "");
-        boolean isProven = FactsProof.of(own, challenge, server, response.body())
-                        .filter(shown::equals)
-                        .isPresent()
-                || hasCertificate(response.fingerprint());
-        return FactsClient.result(node, endpoint.address, response.body(), "/data", sentMs, isProven);
-    }
-
-    private ApiClient.Response request(ApiClient client, String host, String challenge) throws IOException {
-        CountDownLatch arrival = new CountDownLatch(1);
-        LoadQuery.accompany(
-                arrival,
-                deadline,
-                () -> client.send(
-                        host, "GET", LoadQuery.PATH, Map.of(), Map.of(), limits(LoadQuery.MAX_RESPONSE_BYTES)));
-        try {
-            return client.send(
-                    host,
-                    "GET",
-                    FactsResponse.PATH,
-                    Map.of(),
-                    Map.of(
-                            FactsProof.CHALLENGE_HEADER,
-                            challenge,
-                            FactsResponse.BUDGET_HEADER,
-                            FactsResponse.budgetHeader(deadline.left()),
-                            FactsResponse.ROUTINE_HEADER,
-                            Boolean.toString(isRoutine),
-                            FactsResponse.LIMIT_HEADER,
-                            FactsResponse.limitHeader(deadline)),
-                    limits(FactsJson.MAX_RESPONSE_BYTES));
+        try (PeerConnection connection = connect(peer, ports)) {
+            return deadline.await(ProbeDeadline.begin("asking", () -> query(peer, connection)));
+        } catch (IOException e) {
+            throw new IOException("port " + ports.getFirst() + ": " + e.getMessage(), e);
         } finally {
             arrival.countDown();
         }
+    }
+
+    private PeerConnection connect(PeerClient.Peer peer, List<Integer> ports) throws IOException {
+        List<PeerClient.Key> keys = List.of(
+                new PeerClient.Key(PeerProof.Kind.AUTHKEY, () -> FactsProof.key(own)),
+                new PeerClient.Key(PeerProof.Kind.TICKET_KEY, () -> readFromMount("priv/authkey.key")));
+        return deadline.await(CLIENT).connect(peer, ports, keys, deadline);
+    }
+
+    private NodeQueryResult query(PeerClient.Peer peer, PeerConnection connection) throws IOException {
+        long sentMs = System.currentTimeMillis();
+        String challenge = UUID.randomUUID().toString();
+        ApiClient.Response response = connection.send(
+                "GET",
+                FactsResponse.PATH,
+                Map.of(),
+                Map.of(
+                        FactsProof.CHALLENGE_HEADER,
+                        challenge,
+                        FactsResponse.BUDGET_HEADER,
+                        FactsResponse.budgetHeader(deadline.left()),
+                        FactsResponse.ROUTINE_HEADER,
+                        Boolean.toString(reach == Reach.ROUTINE),
+                        FactsResponse.HEALTH_HEADER,
+                        Boolean.toString(reach == Reach.HEALTH),
+                        FactsResponse.LIMIT_HEADER,
+                        FactsResponse.limitHeader(deadline)),
+                limits(FactsJson.MAX_RESPONSE_BYTES));
+        if (response.status() != HttpURLConnection.HTTP_OK) {
+            throw new IOException("HTTP status " + response.status()
+                    + ": the service is not quorate-api, is an older release, or has no key of this node");
+        }
+        String address = connection.endpoint().address();
+        boolean isProven = connection.isProven() || hasOldProof(peer, address, challenge, response);
+        NodeQueryResult result = FactsClient.result(node, address, response.body(), "/data", sentMs, isProven);
+        if (isProven) {
+            deadline.await(CLIENT).remember(peer, connection.endpoint());
+            return result;
+        }
+        // The checks would report what is missing from an answer for strangers.
+        boolean isWhole = reach == Reach.HEALTH || !response.headers().containsKey(FactsResponse.HEALTH_HEADER);
+        return peer.mayBeOld() && isWhole ? result : withoutFacts(result);
+    }
+
+    /**
+     * A node of an earlier release proves its answer with the authkey. Its certificate counts only in a cluster without an authkey file,
+     * where it has nothing better.
+     */
+    private boolean hasOldProof(PeerClient.Peer peer, String address, String challenge, ApiClient.Response response)
+            throws IOException {
+        InetAddress server = InetAddress.ofLiteral(NameResolver.numeric(address));
+        return FactsProof.of(own, challenge, server, response.body())
+                .map(response.headers().getOrDefault(FactsProof.PROOF_HEADER, "")::equals)
+                .orElseGet(() -> peer.mayBeOld() && hasCertificate(response.fingerprint()));
+    }
+
+    /** Keeps only what the answer claims about the machine's cluster, because that would explain why it has no key of this one. */
+    private NodeQueryResult withoutFacts(NodeQueryResult answer) {
+        NodeFacts claimed = answer.facts();
+        String failure = NodeQueryResult.NOT_PROVEN;
+        if (claimed != null && RealClusterFactsCollector.isOfOtherCluster(claimed, own, site.nodeName())) {
+            failure = NodeQueryResult.CLAIMS_OTHER_CLUSTER;
+        } else if (claimed != null && claimed.hasNoCluster()) {
+            failure = NodeQueryResult.CLAIMS_NO_CLUSTER;
+        }
+        return new NodeQueryResult(node.id(), node.name(), null, answer.address(), failure, 0, true);
     }
 
     /** The timeouts of a request cannot follow the deadline, so they allow for its limit. Nobody waits that long. */
@@ -271,14 +154,22 @@ final class HttpsFactsQuery {
 
     private boolean hasCertificate(String fingerprint) {
         String directory = "nodes/" + node.name() + '/';
+        byte[] pem = readFromMount(directory + "pveproxy-ssl.pem", directory + "pve-ssl.pem");
         try {
-            String pem = PmxcfsProbe.firstOf(
-                    site, deadline.less(100), directory + "pveproxy-ssl.pem", directory + "pve-ssl.pem");
-            return ApiClient.fingerprint(CertificateFactory.getInstance("X.509")
-                            .generateCertificate(new ByteArrayInputStream(pem.getBytes(UTF_8))))
+            return ApiClient.fingerprint(
+                            CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem)))
                     .equals(fingerprint);
-        } catch (IOException | CertificateException noneKnown) {
+        } catch (CertificateException noneKnown) {
             return false;
+        }
+    }
+
+    /** Returns the first of these files that exists in {@code /etc/pve}, or no bytes. */
+    private byte[] readFromMount(String... names) {
+        try {
+            return PmxcfsProbe.firstOf(site, deadline.less(100), names).getBytes(UTF_8);
+        } catch (IOException unreadable) {
+            return new byte[0];
         }
     }
 

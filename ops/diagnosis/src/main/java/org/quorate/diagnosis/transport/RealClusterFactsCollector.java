@@ -28,6 +28,8 @@ import org.quorate.host.HostName;
 
 /** Collects the facts of the cluster that this machine belongs to. It is thread-safe. */
 public final class RealClusterFactsCollector implements ClusterFactsCollector.Waiting {
+    private static final String CLUSTER_NAME = "totem.cluster_name";
+
     private final NodeFactsCollector nodeFactsCollector;
     private final Reach reach;
 
@@ -40,6 +42,8 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector.Wa
         HTTPS,
         /** Over HTTPS, for the periodic examination behind alerts, which spares the disks. */
         ROUTINE,
+        /** Over HTTPS, for a viewer without a login, who must not make any node run the programs of the HA preflight. */
+        HEALTH,
         HTTPS_AND_SSH;
 
         /** Only root's own request may cause ssh logins. */
@@ -140,6 +144,9 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector.Wa
     }
 
     private NodeFacts ownFacts(ConfigFileProbe conf, ProbeDeadline probeDeadline) {
+        if (reach == Reach.HEALTH) {
+            return nodeFactsCollector.gatherForMetrics();
+        }
         return nodeFactsCollector.gather(
                 Collections.min(List.of(probeDeadline.left(), NodeFactsCollector.LONGEST_BUDGET)),
                 probeDeadline.less(-100).limit(),
@@ -216,14 +223,8 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector.Wa
      * this one.
      */
     static NodeQueryResult unlessForeign(NodeQueryResult nodeQueryResult, RespondingNode own) {
-        CorosyncSettings theirs = nodeQueryResult.facts() == null
-                ? CorosyncSettings.NONE
-                : nodeQueryResult.facts().written();
-        String name = theirs.text("totem.cluster_name");
-        boolean isForeign = !theirs.nodes().isEmpty()
-                && !name.equals(own.facts().settings().text("totem.cluster_name"))
-                && theirs.nodes().stream().noneMatch(node -> node.name().equals(own.name()));
-        return isForeign
+        NodeFacts theirs = nodeQueryResult.facts();
+        return theirs != null && isOfOtherCluster(theirs, own.facts().settings(), own.name())
                 ? new NodeQueryResult(
                         nodeQueryResult.id(),
                         nodeQueryResult.name(),
@@ -231,9 +232,19 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector.Wa
                         nodeQueryResult.address(),
                         nodeQueryResult.unproven()
                                 ? NodeQueryResult.CLAIMS_OTHER_CLUSTER
-                                : NodeQueryResult.OF_CLUSTER + '\'' + name + '\'',
+                                : NodeQueryResult.OF_CLUSTER
+                                        + '\''
+                                        + theirs.written().text(CLUSTER_NAME)
+                                        + '\'',
                         0)
                 : nodeQueryResult;
+    }
+
+    static boolean isOfOtherCluster(NodeFacts facts, CorosyncSettings own, String ownName) {
+        CorosyncSettings theirs = facts.written();
+        return !theirs.nodes().isEmpty()
+                && !theirs.text(CLUSTER_NAME).equals(own.text(CLUSTER_NAME))
+                && theirs.nodes().stream().noneMatch(node -> node.name().equals(ownName));
     }
 
     private static NodeQueryResult await(

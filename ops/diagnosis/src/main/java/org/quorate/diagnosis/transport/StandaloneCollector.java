@@ -120,7 +120,7 @@ public final class StandaloneCollector {
         AtomicInteger turns = new AtomicInteger();
         inParallel(nodes, PARALLEL_LOGINS, node -> {
             Optional<String> management = keys == SshLogin.SharedKeys.READABLE
-                    ? HttpsFactsQuery.managementAddress(paths, node, ProbeDeadline.of(NodeFactsCollector.USUAL_BUDGET))
+                    ? ManagementAddresses.of(paths, node, ProbeDeadline.of(NodeFactsCollector.USUAL_BUDGET))
                     : Optional.empty();
             ProbeSession session = new SshLogin(node, management, keys).connect((address, command) -> {
                 ProbeSession attempt = new ProbeSession(command, timeout);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.host.Hmac;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ParameterFormat;
@@ -78,7 +79,7 @@ public final class ApiTokens {
                     && secrets.lines()
                             .map(line -> line.strip().split("\\s+"))
                             .anyMatch(words ->
-                                    words.length == 2 && words[0].equals(id) && Secrets.areEqual(secret, words[1]))
+                                    words.length == 2 && words[0].equals(id) && Hmac.areEqual(secret, words[1]))
                     && users.isActive(id, now);
         }
 

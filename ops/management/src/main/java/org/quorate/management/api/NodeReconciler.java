@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.quorate.host.ProvingNodes;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.change.ExpectedVotesOverride;
@@ -23,6 +24,7 @@ import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.keys.InheritedSshKeys;
 import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.RootPasswordChanges;
+import org.quorate.management.peer.ProvingNodeList;
 import org.quorate.management.spi.FileAccess;
 
 /**
@@ -92,6 +94,11 @@ public final class NodeReconciler {
             certificateCheckedAtNanos = managedHost.time().nanoTime();
             attempt("renewing this node's certificate", this::renewCertificate);
         }
+        ProvingNodeList proving = new ProvingNodeList(managedHost);
+        attempt(
+                "adding this node to " + ProvingNodes.DIRECTORY,
+                () -> ifFree(proving.lacksThisNode() && !JoinRecoveryLog.isPending(managedHost), proving::addThisNode));
+        attempt("copying " + ProvingNodes.DIRECTORY, proving::updateCopy);
         attempt("publishing the change of root's password", password::publish);
         attempt(
                 "releasing leftover cluster locks",
@@ -124,7 +131,7 @@ public final class NodeReconciler {
                         && certificates.needsRenewal()
                         && PendingJoin.current(managedHost).isEmpty()
                         && !JoinRecoveryLog.isPending(managedHost)
-                        && !JoinToken.isAnyOpen(managedHost),
+                        && JoinToken.openUsers(managedHost).isEmpty(),
                 () -> {
                     certificates.update(false, log);
                     log.print("renewed this node's certificate");

@@ -23,6 +23,7 @@ import org.quorate.management.host.VoteChange;
 import org.quorate.management.join.PendingJoin;
 import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.keys.SshKeys;
+import org.quorate.management.peer.ProvingNodeList;
 import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.spi.CorosyncControl;
 import org.quorate.management.spi.FileAccess;
@@ -237,6 +238,7 @@ public final class NodeRemoval {
         if (ParameterFormat.NODE.validate("node", name) != null || !files.isDirectory(directory)) {
             return;
         }
+        new ProvingNodeList(managedHost).remove(name);
         for (String file : List.of("pve-ssl.key", "pve-ssl.pem", "ssh_known_hosts")) {
             files.deleteIfExists(directory.resolve(file));
         }

@@ -21,6 +21,7 @@ import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.SshKeys;
 import org.quorate.management.peer.ApiJson;
+import org.quorate.management.peer.ProvenPeerApi;
 import org.quorate.management.peer.SshPeerApi;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.management.spi.PeerApi;
@@ -30,6 +31,7 @@ import org.quorate.management.spi.PeerApi;
  * docs/reference/differences.md 25).
  */
 public final class JoinClient {
+    private static final String API_VERSION = "/cluster/config/apiversion";
     private static final int QUORUM_SECONDS = 60;
     /** How long to wait while other nodes are joining, or until their pending joins expire. */
     private static final int TURN_SECONDS = 600;
@@ -106,9 +108,14 @@ public final class JoinClient {
         operator.print("Establishing API connection with host '" + host + "'");
         PeerApi peer;
         try {
-            peer = managedHost
-                    .https()
-                    .login(host, joinToken == null ? fingerprint(host) : joinToken.fingerprint(), user, password);
+            if (joinToken != null && joinToken.isProvable()) {
+                peer = ProvenPeerApi.asInvited(managedHost.https(), host, joinToken.fingerprint(), user);
+                JsonNode _ = peer.call("GET", API_VERSION, Map.of());
+            } else {
+                peer = managedHost
+                        .https()
+                        .login(host, joinToken == null ? fingerprint(host) : joinToken.fingerprint(), user, password);
+            }
         } catch (OperationException exception) {
             throw exception.kind() != OperationException.Kind.NOT_LOGGED_IN
                     ? exception
@@ -156,8 +163,7 @@ public final class JoinClient {
         operator.print("check cluster join API version");
         boolean hasVersion;
         try {
-            hasVersion =
-                    peer.call("GET", "/cluster/config/apiversion", Map.of()).asInt() >= 1;
+            hasVersion = peer.call("GET", API_VERSION, Map.of()).asInt() >= 1;
         } catch (OperationException older) {
             hasVersion = false;
         }

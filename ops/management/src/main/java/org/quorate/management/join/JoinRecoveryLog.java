@@ -26,6 +26,7 @@ import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.NodeFileGenerator;
 import org.quorate.management.keys.SshKeys;
 import org.quorate.management.peer.ApiJson;
+import org.quorate.management.peer.ProvenPeerApi;
 import org.quorate.management.peer.SshPeerApi;
 import org.quorate.management.spi.PeerApi;
 
@@ -217,6 +218,13 @@ public final class JoinRecoveryLog {
     private PeerApi savedPeer() {
         JsonNode saved = json.path("peer");
         String host = saved.path("host").asText();
+        if (saved.has(ProvenPeerApi.SAVED_USER)) {
+            return ProvenPeerApi.asInvited(
+                    managedHost.https(),
+                    host,
+                    saved.path("fingerprint").asText(),
+                    saved.path(ProvenPeerApi.SAVED_USER).asText());
+        }
         return saved.has("ticket")
                 ? managedHost
                         .https()

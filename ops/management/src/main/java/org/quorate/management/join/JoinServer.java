@@ -30,6 +30,7 @@ import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.StagedAuthkey;
 import org.quorate.management.peer.ApiJson;
+import org.quorate.management.peer.ProvingNodeList;
 import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.management.spi.PmxcfsControl;
@@ -69,6 +70,7 @@ public final class JoinServer {
                 operator.print("forcing overwrite of configured node '" + node.name() + "'");
             }
             etcPve.makeNodeDirectories(node.name());
+            new ProvingNodeList(managedHost).remove(node.name());
             managedHost.logToCluster("adding node " + node.name() + " to cluster", operator);
             return joinResponse(change.publish(conf -> {
                 conf.put(node);
@@ -249,6 +251,7 @@ public final class JoinServer {
                 earlier.get().cancel(managedHost, change, operator);
             }
             managedHost.logToCluster("adding node " + node.name() + " to cluster", operator);
+            new ProvingNodeList(managedHost).remove(node.name());
             new PendingJoin(node.name(), node.votes(), user, parameters.text("attempt")).begin(managedHost);
             return joinResponse(change.publish(conf -> conf.put(node.withVotes(0))));
         }

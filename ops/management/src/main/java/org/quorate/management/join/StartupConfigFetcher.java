@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.ClusterConfiguration;
+import org.quorate.host.Hmac;
+import org.quorate.host.PeerClient;
+import org.quorate.host.PeerProof;
+import org.quorate.host.ProvingNodes;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -20,13 +25,16 @@ import org.quorate.management.ParameterFormat;
 import org.quorate.management.ParameterSchema;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.AuthkeyRotationPhase;
 import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.StagedAuthkey;
 import org.quorate.management.peer.ApiJson;
+import org.quorate.management.peer.ProvingNodeList;
 import org.quorate.management.spi.FileAccess;
+import org.quorate.management.spi.HttpsConnector;
 
 /**
  * Fetches a newer corosync.conf from the other nodes before corosync starts. With an outdated file, corosync would exit
@@ -86,8 +94,7 @@ public final class StartupConfigFetcher {
         String question =
                 parameters.text("word") + new ClusterCertificates(managedHost).fingerprint(managedHost.name());
         for (byte[] key : new StagedAuthkey(managedHost).acceptedKeys()) {
-            if (key.length > 0
-                    && Secrets.areEqual(parameters.text("proof"), Secrets.proof(key, "question", question))) {
+            if (key.length > 0 && Hmac.areEqual(parameters.text("proof"), Secrets.proof(key, "question", question))) {
                 return key;
             }
         }
@@ -158,19 +165,27 @@ public final class StartupConfigFetcher {
         boolean asksNames = managedHost.hasPveproxy();
         Queue<String> failures = new ConcurrentLinkedQueue<>();
         Queue<EditableCorosyncConf> withoutQuorum = new ConcurrentLinkedQueue<>();
-        List<Callable<EditableCorosyncConf>> questions = own.nodes().stream()
-                .filter(node -> !node.name().equals(name))
-                .flatMap(node -> Stream.concat(
-                        node.addresses().values().stream(), asksNames ? Stream.of(node.name()) : Stream.empty()))
-                .<Callable<EditableCorosyncConf>>map(host -> () -> {
+        List<Callable<EditableCorosyncConf>> questions = new ArrayList<>();
+        for (NodelistEntry node : own.nodes()) {
+            if (!node.name().equals(name)) {
+                PeerClient.Peer peer = new PeerClient.Peer(
+                        node.name(),
+                        Stream.concat(
+                                        node.addresses().values().stream(),
+                                        asksNames ? Stream.of(node.name()) : Stream.empty())
+                                .toList(),
+                        !new ProvingNodeList(managedHost).copyLists(node.name()));
+                questions.add(() -> {
                     try {
-                        return ask(host, key, own.totem("cluster_name", ""), withoutQuorum);
+                        return ask(peer, key, own.totem("cluster_name", ""), withoutQuorum);
                     } catch (IOException | RuntimeException e) {
-                        failures.add(host + ": " + OperationException.of(e).text());
+                        failures.add(
+                                node.name() + ": " + OperationException.of(e).text());
                         throw e;
                     }
-                })
-                .toList();
+                });
+            }
+        }
         Optional<EditableCorosyncConf> agreed = managedHost.threads().firstResult(questions, PATIENCE_SECONDS);
         if (agreed.isPresent()) {
             return agreed.get();
@@ -192,22 +207,24 @@ public final class StartupConfigFetcher {
     }
 
     /** @param withoutQuorum receives the file of a node that has no quorum, in which case the call fails */
-    private EditableCorosyncConf ask(String host, byte[] key, String cluster, Queue<EditableCorosyncConf> withoutQuorum)
+    private EditableCorosyncConf ask(
+            PeerClient.Peer peer, byte[] key, String cluster, Queue<EditableCorosyncConf> withoutQuorum)
             throws IOException {
+        String host = peer.name();
         String word = Secrets.randomToken(managedHost.random());
-        String fingerprint = managedHost.https().fingerprintAt(host);
+        HttpsConnector.Connection first = connect(peer, key);
         JsonNode answer;
         try {
-            answer = request(host, fingerprint, key, word);
+            answer = request(peer, first, key, word);
         } catch (IOException refused) {
             // The node is up. It may be reloading corosync.conf, or have just renewed its certificate.
             managedHost.time().pause(RETRY_PAUSE);
-            answer = request(host, managedHost.https().fingerprintAt(host), key, word);
+            answer = request(peer, connect(peer, key), key, word);
         }
         String proof = answer.path("proof").asText();
         String signed = word + answer.path("corosync_conf").asText();
-        boolean isQuorate = Secrets.areEqual(proof, Secrets.proof(key, ANSWER, signed));
-        if (!isQuorate && !Secrets.areEqual(proof, Secrets.proof(key, ANSWER_WITHOUT_QUORUM, signed))) {
+        boolean isQuorate = Hmac.areEqual(proof, Secrets.proof(key, ANSWER, signed));
+        if (!isQuorate && !Hmac.areEqual(proof, Secrets.proof(key, ANSWER_WITHOUT_QUORUM, signed))) {
             throw new OperationException(host + " does not have the cluster's authkey");
         }
         EditableCorosyncConf conf = EditableCorosyncConf.parse(host, ApiJson.asBytes(answer.path("corosync_conf")));
@@ -221,10 +238,23 @@ public final class StartupConfigFetcher {
         return conf;
     }
 
-    private JsonNode request(String host, String fingerprint, byte[] key, String word) throws IOException {
+    private HttpsConnector.Connection connect(PeerClient.Peer peer, byte[] key) throws IOException {
         return managedHost
                 .https()
-                .anonymous(host, fingerprint, PATIENCE_SECONDS)
-                .call("POST", PATH, Map.of("word", word, "proof", Secrets.proof(key, "question", word + fingerprint)));
+                .connect(peer, new PeerClient.Key(PeerProof.Kind.AUTHKEY, () -> key), PATIENCE_SECONDS);
+    }
+
+    /** The question and the answer have proofs of their own, because a node of an earlier release knows no others. */
+    private static JsonNode request(PeerClient.Peer peer, HttpsConnector.Connection connection, byte[] key, String word)
+            throws IOException {
+        try (connection) {
+            if (!connection.isProven() && !peer.mayBeOld()) {
+                throw new OperationException(ProvingNodes.notProven(peer.name(), "this node's authkey"));
+            }
+            return connection.call(
+                    "POST",
+                    PATH,
+                    Map.of("word", word, "proof", Secrets.proof(key, "question", word + connection.fingerprint())));
+        }
     }
 }

@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
 import org.quorate.management.OperationException;
@@ -30,6 +32,12 @@ public record JoinToken(String host, String fingerprint, String secret) {
     private static final String REALM = "@invitation";
     private static final String PREFIX = "quorate1.";
 
+    /**
+     * The last digits of the secret of a node that can prove the token. The token says so, because an impostor would claim to be of an earlier
+     * release. It keeps its format, so that an earlier release can still use it. The other 104 bits are random.
+     */
+    private static final String PROVABLE = "000001";
+
     /** Issues a token for joining through this node. */
     public static JoinToken issue(ManagedHost managedHost, Duration life) throws IOException {
         StagedAuthkey.requireNoRotation(managedHost.etcPve().requireCluster());
@@ -50,13 +58,18 @@ public record JoinToken(String host, String fingerprint, String secret) {
         JoinToken joinToken = new JoinToken(
                 managedHost.address().toString(),
                 new ClusterCertificates(managedHost).fingerprint(managedHost.name()),
-                Secrets.randomToken(managedHost.random()));
+                Secrets.randomToken(managedHost.random()).substring(PROVABLE.length()) + PROVABLE);
         managedHost
                 .etcPve()
                 .write(
                         file(userOf(joinToken.secret)),
                         Long.toString(managedHost.time().instant().plus(life).getEpochSecond()));
         return joinToken;
+    }
+
+    /** Returns whether the issuer must prove that it knows the token, before it is sent anything. */
+    public boolean isProvable() {
+        return secret.endsWith(PROVABLE);
     }
 
     /** Returns the join token as one word that needs no shell quoting. */
@@ -90,6 +103,11 @@ public record JoinToken(String host, String fingerprint, String secret) {
         return Secrets.sha256(secret.getBytes(UTF_8)) + REALM;
     }
 
+    /** Returns a user name for a log. That of a join token is cut short, because it is also the key of the token's proof. */
+    public static String loggable(String user) {
+        return isUser(user) ? user.substring(0, 8) + REALM : user;
+    }
+
     public static boolean isUser(String user) {
         return user.matches("[0-9a-f]{64}" + REALM);
     }
@@ -100,13 +118,15 @@ public record JoinToken(String host, String fingerprint, String secret) {
         return end.matches("[0-9]{1,18}") && managedHost.time().instant().getEpochSecond() < Long.parseLong(end);
     }
 
-    public static boolean isAnyOpen(ManagedHost managedHost) throws IOException {
+    /** Returns the users of the join tokens that have not expired. */
+    public static List<String> openUsers(ManagedHost managedHost) throws IOException {
+        List<String> users = new ArrayList<>();
         for (Path file : managedHost.files().filesBelow(DIRECTORY)) {
             if (isOpen(managedHost, file.getFileName() + REALM)) {
-                return true;
+                users.add(file.getFileName() + REALM);
             }
         }
-        return false;
+        return users;
     }
 
     /**

@@ -155,7 +155,7 @@ public final class LoginTickets {
         }
         Instant issued = Instant.ofEpochSecond(Long.parseLong(parts.group("time"), 16));
         boolean isGenuine = HMAC.matcher(parts.group("signature")).matches()
-                ? Secrets.areEqual(ticket, internal(parts.group("claim")))
+                ? Hmac.areEqual(ticket, internal(parts.group("claim")))
                 : publicKeys(issued).stream()
                         .anyMatch(key -> isSigned(parts.group("claim"), parts.group("signature"), key));
         return isGenuine && isCurrent(issued) ? Optional.of(new Login(parts.group("user"), issued)) : Optional.empty();
@@ -215,9 +215,9 @@ public final class LoginTickets {
     public boolean isCsrfToken(String token, String ticket, String user) throws OperationException {
         Matcher portable = PORTABLE_CSRF.matcher(token);
         return (portable.matches() && !keys.csrf.isEmpty())
-                ? Secrets.areEqual(token, portableCsrfToken(portable.group(1), user))
+                ? Hmac.areEqual(token, portableCsrfToken(portable.group(1), user))
                         && isCurrent(Instant.ofEpochSecond(Long.parseLong(portable.group(1), 16)))
-                : Secrets.areEqual(token, Secrets.proof(secret, "csrf", ticket));
+                : Hmac.areEqual(token, Secrets.proof(secret, "csrf", ticket));
     }
 
     private String portableCsrfToken(String time, String user) {

@@ -1,7 +1,5 @@
 package org.quorate.management.keys;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -44,10 +42,5 @@ public final class Secrets {
             throw new OperationException("the key for '" + purpose + "' is empty; run 'pvecm updatecerts'");
         }
         return Hmac.proof(key, purpose, text);
-    }
-
-    /** Compares two strings in constant time. */
-    public static boolean areEqual(String one, String other) {
-        return MessageDigest.isEqual(one.getBytes(UTF_8), other.getBytes(UTF_8));
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import org.quorate.host.Hmac;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.ParameterFormat;
@@ -84,7 +85,7 @@ public final class StagedAuthkey {
         if (localPhase() != AuthkeyRotationPhase.SENDING) {
             throw new OperationException(StandardPaths.COROSYNC_CONF + " does not select " + FILE);
         }
-        if (!Secrets.areEqual(Secrets.sha256(key), parameters.text("sha256"))) {
+        if (!Hmac.areEqual(Secrets.sha256(key), parameters.text("sha256"))) {
             throw new OperationException(FILE + " contains another key");
         }
         files.replace(StandardPaths.AUTHKEY, key, MODE);

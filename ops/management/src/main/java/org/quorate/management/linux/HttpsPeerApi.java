@@ -16,11 +16,11 @@ import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.PeerApi;
 
 /**
- * A client for port 8006 of another node. The node is identified only by the fingerprint of its certificate, and
- * nothing is sent before that has been verified.
+ * A client for port 8006 of a node that cannot prove a secret: one of an earlier release or of Proxmox VE, or one with which a joining node
+ * shares none yet. The node is identified only by the fingerprint of its certificate, and nothing is sent before that has been verified.
  */
 final class HttpsPeerApi implements PeerApi {
-    private static final Duration CONNECT = Duration.ofSeconds(3);
+    static final Duration CONNECT = Duration.ofSeconds(3);
     private static final Duration HANDSHAKE = Duration.ofSeconds(10);
     private static final int MAX_ANSWER_BYTES = 2 << 20;
 
@@ -74,17 +74,30 @@ final class HttpsPeerApi implements PeerApi {
                         ApiClient.COOKIE + '=' + URLEncoder.encode(ticket, UTF_8),
                         ApiClient.CSRF_HEADER,
                         csrf);
-        ApiClient.Limits limits = new ApiClient.Limits(CONNECT, Duration.ofSeconds(patienceSeconds), MAX_ANSWER_BYTES);
+        return data(
+                host,
+                patienceSeconds,
+                limits -> ApiClient.pinnedTo(fingerprint).send(host, method, path, parameters, login, limits));
+    }
+
+    @FunctionalInterface
+    interface Request {
+        ApiClient.Response send(ApiClient.Limits limits) throws IOException;
+    }
+
+    /** Sends a request, and returns the data of its answer. */
+    static JsonNode data(String host, int patienceSeconds, Request request) throws IOException {
         ApiClient.Response response;
         try {
-            response = ApiClient.pinnedTo(fingerprint).send(host, method, path, parameters, login, limits);
+            response =
+                    request.send(new ApiClient.Limits(CONNECT, Duration.ofSeconds(patienceSeconds), MAX_ANSWER_BYTES));
         } catch (IOException e) {
             throw unreachable(host, e);
         }
         return ApiJson.data(response.status(), response.reason(), ApiJson.parseAnswer(response.body()));
     }
 
-    private static IOException unreachable(String host, IOException cause) {
+    static IOException unreachable(String host, IOException cause) {
         if (cause.getCause() instanceof CertificateException other) {
             return new IOException("Fingerprint not verified, abort! " + host + ' ' + other.getMessage(), cause);
         }

@@ -3,6 +3,7 @@ package org.quorate.management.peer;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.quorate.management.OperationException;
@@ -13,8 +14,8 @@ import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.spi.PeerApi;
 
 /**
- * Calls the API of another member. {@code /etc/pve} provides both the key to sign a ticket and the certificate to
- * expect.
+ * Calls the API of another member as root. A node on the {@link ProvingNodeList} must prove the ticket key first. Only the others get a
+ * ticket, for which their certificate is all the proof that they can give.
  */
 public final class PeerApiClient {
     public static final int QUESTION_SECONDS = 10;
@@ -29,6 +30,9 @@ public final class PeerApiClient {
     public JsonNode call(
             NodelistEntry node, int patienceSeconds, String method, String path, Map<String, String> parameters)
             throws IOException {
+        if (new ProvingNodeList(managedHost).lists(node.name())) {
+            return proven(node.name(), addresses(node), patienceSeconds).call(method, path, parameters);
+        }
         LoginTickets tickets = LoginTickets.ofCluster(managedHost);
         String ticket = tickets.issue(LoginTickets.ROOT);
         return send(
@@ -45,8 +49,11 @@ public final class PeerApiClient {
         return call(peer, patienceSeconds, "GET", path, parameters);
     }
 
-    /** Sends a GET with a ticket that pveproxy accepts too. */
+    /** Sends a GET that the pveproxy of a node without Quorate answers too. */
     public JsonNode read(NodelistEntry node, String path, Map<String, String> parameters) throws IOException {
+        if (new ProvingNodeList(managedHost).lists(node.name())) {
+            return proven(node.name(), addresses(node), QUESTION_SECONDS).call("GET", path, parameters);
+        }
         String ticket = LoginTickets.ofCluster(managedHost)
                 .issuePortable(LoginTickets.ROOT, managedHost.time().instant());
         return send(node, ticket, "", QUESTION_SECONDS, peer -> peer.call("GET", path, parameters));
@@ -58,12 +65,17 @@ public final class PeerApiClient {
                 .findFirst()
                 .map(String::valueOf)
                 .orElse("127.0.0.1");
-        String fingerprint = new ClusterCertificates(managedHost).fingerprint(managedHost.name());
-        String ticket = LoginTickets.ofCluster(managedHost).issue(LoginTickets.ROOT);
-        return managedHost
-                .https()
-                .withTicket(address, fingerprint, ticket, "", 3 * QUESTION_SECONDS)
-                .call("GET", path, parameters);
+        return proven(managedHost.name(), Set.of(address), 3 * QUESTION_SECONDS).call("GET", path, parameters);
+    }
+
+    private PeerApi proven(String node, Set<String> addresses, int patienceSeconds) throws IOException {
+        return ProvenPeerApi.asRoot(
+                managedHost.https(),
+                node,
+                List.copyOf(addresses),
+                new ClusterCertificates(managedHost).fingerprint(node),
+                LoginTickets.Keys.ofCluster(managedHost.files()).signing(),
+                patienceSeconds);
     }
 
     @FunctionalInterface

@@ -1,12 +1,22 @@
 package org.quorate.management.simulation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.quorate.host.PeerClient;
+import org.quorate.host.PeerProof;
 import org.quorate.management.OperationException;
 import org.quorate.management.api.ClusterApi;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.LoginTickets;
+import org.quorate.management.keys.StagedAuthkey;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.HttpsConnector;
 import org.quorate.management.spi.PeerApi;
@@ -24,6 +34,63 @@ record FakeHttps(FakeCluster cluster) implements HttpsConnector {
             throw new IOException("Fingerprint not verified, abort!");
         }
         return target;
+    }
+
+    @Override
+    public Connection connect(PeerClient.Peer peer, PeerClient.Key key, int timeoutSeconds) throws IOException {
+        FakeNode target = peer.addresses().stream()
+                .map(cluster::reachable)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseThrow(() -> new IOException("no answer from " + String.join(" or ", peer.addresses())));
+        byte[] secret = key.secret().get();
+        boolean isProven = target.givesProofs
+                && keysOf(target.inspector(), key.kind()).stream().anyMatch(own -> Arrays.equals(own, secret));
+        String user = switch (key.kind()) {
+            case TICKET_KEY -> LoginTickets.ROOT;
+            case JOIN_TOKEN -> new String(secret, UTF_8);
+            case AUTHKEY, ALERTS -> ClusterApi.NOBODY;
+        };
+        return new Connection() {
+            @Override
+            public boolean isProven() {
+                return isProven;
+            }
+
+            @Override
+            public String fingerprint() {
+                return target.servedFingerprint();
+            }
+
+            @Override
+            public JsonNode call(String method, String path, Map<String, String> parameters) throws IOException {
+                if (!target.isOn) {
+                    throw new IOException("the connection to " + target.label + " was reset");
+                }
+                boolean isLoggedIn = isProven && !user.equals(ClusterApi.NOBODY);
+                return serve(
+                        target,
+                        isLoggedIn ? LoginTickets.ofCluster(target.inspector()).issue(user) : "",
+                        method,
+                        path,
+                        parameters);
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    private static List<byte[]> keysOf(ManagedHost host, PeerProof.Kind kind) throws IOException {
+        return switch (kind) {
+            case AUTHKEY -> new StagedAuthkey(host).acceptedKeys();
+            case TICKET_KEY -> List.of(host.files().bytes(ClusterCertificates.TICKET_KEY));
+            case JOIN_TOKEN ->
+                JoinToken.openUsers(host).stream()
+                        .map(user -> user.getBytes(UTF_8))
+                        .toList();
+            case ALERTS -> List.of();
+        };
     }
 
     @Override

@@ -189,6 +189,7 @@ final class FakeProcess {
         }
         return switch (result) {
             case PeerApi peer -> intercept(PeerApi.class, peer);
+            case HttpsConnector.Connection connection -> intercept(HttpsConnector.Connection.class, connection);
             case NetworkAccess.UdpSocket socket -> intercept(NetworkAccess.UdpSocket.class, socket);
             case null, default -> result;
         };

@@ -1,81 +1,76 @@
 package org.quorate.agent.alerts.linux;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.agent.alerts.AlertStatus;
 import org.quorate.agent.alerts.AlertTarget;
 import org.quorate.host.ApiClient;
 import org.quorate.host.ApiSettings;
+import org.quorate.host.PeerClient;
+import org.quorate.host.PeerConnection;
+import org.quorate.host.PeerProof;
+import org.quorate.host.ProvingNodes;
 import org.quorate.host.StandardPaths;
 
-/** Finds the address and port at which a node answers, and sends requests there. It is thread-safe. */
+/** Sends the requests of the {@link AlertProtocol} to other nodes. It is thread-safe. */
 final class AlertClient {
-    /** The longest time that the search for a node takes, and likewise a request at a known endpoint. */
+    /** The longest time that an exchange takes, with the search for the node. */
     static final Duration TIMEOUT = Duration.ofSeconds(6);
 
-    private record Endpoint(String address, int port) {}
+    private static final Duration CONNECT = Duration.ofSeconds(2);
 
     private final AlertProtocol protocol;
-    private final ApiClient https = ApiClient.unverified();
-    private final Map<String, Endpoint> known = new ConcurrentHashMap<>();
+    private final PeerClient.Key key;
+    private final PeerClient client = new PeerClient(CONNECT);
 
     AlertClient(AlertSettings settings) {
         this.protocol = new AlertProtocol(settings);
+        this.key =
+                new PeerClient.Key(PeerProof.Kind.ALERTS, () -> settings.key().getBytes(UTF_8));
     }
 
-    /** Exchanges the status with a node. After a failure, the next call tries all its addresses and ports at once. */
+    /** Exchanges the status with a node. */
     AlertStatus exchange(String node, List<String> addresses, @Nullable AlertStatus own) throws IOException {
-        Endpoint last = known.remove(node);
-        List<Endpoint> endpoints = last != null
-                ? List.of(last)
-                : ports().flatMap(port -> addresses.stream().map(address -> new Endpoint(address, port)))
-                        .distinct()
-                        .toList();
-        CompletableFuture<AlertStatus> first = new CompletableFuture<>();
-        List<CompletableFuture<Boolean>> attempts = endpoints.stream()
-                .map(endpoint -> Background.call(() -> {
-                    AlertStatus status = send(endpoint, new AlertProtocol.Request(own, ""), TIMEOUT)
-                            .status();
-                    known.putIfAbsent(node, endpoint);
-                    return first.complete(status);
-                }))
-                .toList();
-        // The likeliest endpoint comes first, and its error says the most.
-        var _ = CompletableFuture.allOf(attempts.toArray(CompletableFuture<?>[]::new))
-                .handle((_, _) -> first.isDone()
-                        || first.completeExceptionally(attempts.getFirst().exceptionNow()));
-        return Background.await(first, TIMEOUT);
+        AlertProtocol.Request request = new AlertProtocol.Request(own, "");
+        return Background.await(Background.call(() -> send(node, addresses, request, TIMEOUT)), TIMEOUT)
+                .status();
     }
 
-    /** Has a node that has just answered send a test. Returns the error, or an empty text. */
-    String test(String node, AlertTarget target) throws IOException {
+    /** Has a node send a test. Returns the error, or an empty text. */
+    String test(String node, List<String> addresses, AlertTarget target) throws IOException {
         return send(
-                        Objects.requireNonNull(known.get(node)),
+                        node,
+                        addresses,
                         new AlertProtocol.Request(null, target.name()),
                         AlertDelivery.LONGEST.plus(TIMEOUT))
                 .error();
     }
 
-    private AlertProtocol.Response send(Endpoint endpoint, AlertProtocol.Request request, Duration timeout)
-            throws IOException {
-        ApiClient.Limits limits = new ApiClient.Limits(Duration.ofSeconds(2), timeout, AlertProtocol.MAX_BYTES);
-        return protocol.send(
-                request,
-                (form, headers) -> https.onPort(endpoint.port)
-                        .send(endpoint.address, "POST", AlertProtocol.PATH, form, headers, limits));
+    private AlertProtocol.Response send(
+            String node, List<String> addresses, AlertProtocol.Request request, Duration timeout) throws IOException {
+        PeerClient.Peer peer = new PeerClient.Peer(node, addresses, !ProvingNodes.lists(node));
+        try (PeerConnection connection =
+                client.connect(peer, ports(), List.of(key), PeerClient.Deadline.after(TIMEOUT))) {
+            if (!connection.isProven() && !peer.mayBeOld()) {
+                throw new IOException(ProvingNodes.notProven(node, "the key of the current alert targets"));
+            }
+            ApiClient.Limits limits = new ApiClient.Limits(CONNECT, timeout, AlertProtocol.MAX_BYTES);
+            AlertProtocol.Response response = protocol.send(
+                    request, (form, headers) -> connection.send("POST", AlertProtocol.PATH, form, headers, limits));
+            client.remember(peer, connection.endpoint());
+            return response;
+        }
     }
 
     /** pveproxy is not asked, because it would log a refusal in every round. */
-    private static Stream<Integer> ports() {
-        return Stream.of(ApiSettings.localPort(), ApiSettings.PORT_BESIDE_PVEPROXY, ApiSettings.STANDARD_PORT)
-                .filter(port -> port != ApiSettings.STANDARD_PORT || !Files.exists(StandardPaths.PVEPROXY));
+    private static List<Integer> ports() {
+        return PeerClient.usualPorts().stream()
+                .filter(port -> port != ApiSettings.STANDARD_PORT || !Files.exists(StandardPaths.PVEPROXY))
+                .toList();
     }
 }

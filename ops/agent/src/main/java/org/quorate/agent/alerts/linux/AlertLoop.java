@@ -109,6 +109,10 @@ final class AlertLoop implements AlertNode.Environment {
         return node.problems();
     }
 
+    String key() {
+        return settings.key();
+    }
+
     byte[] serve(Exchange exchange) throws IOException {
         return protocol.serve(
                 exchange,

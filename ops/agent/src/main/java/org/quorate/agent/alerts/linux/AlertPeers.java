@@ -6,9 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import org.quorate.base.IpAddress;
 import org.quorate.ha.store.Members;
-import org.quorate.host.HostName;
+import org.quorate.host.ProvingNodes;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.EditableCorosyncConf;
@@ -29,7 +28,7 @@ record AlertPeers(String cluster, Map<String, List<String>> addresses) {
         Optional<EditableCorosyncConf> conf = parse(corosyncConf);
         Map<String, List<String>> addresses = new TreeMap<>();
         BiConsumer<String, String> add = (node, address) -> addresses
-                .computeIfAbsent(hostNameOf(node), _ -> new ArrayList<>())
+                .computeIfAbsent(ProvingNodes.hostNameOf(node), _ -> new ArrayList<>())
                 .add(address);
         add.accept(self, "127.0.0.1");
         for (NodelistEntry node : conf.map(EditableCorosyncConf::nodes).orElse(List.of())) {
@@ -39,11 +38,6 @@ record AlertPeers(String cluster, Map<String, List<String>> addresses) {
         String fallback = members.cluster() == null ? self : members.cluster().name();
         return new AlertPeers(
                 conf.map(file -> file.totem("cluster_name", fallback)).orElse(fallback), addresses);
-    }
-
-    /** A node introduces itself without its domain, and is refused unless it is listed under that name. */
-    private static String hostNameOf(String listed) {
-        return IpAddress.parse(listed) == null ? HostName.withoutDomain(listed) : listed;
     }
 
     private static Optional<EditableCorosyncConf> parse(byte[] content) {

@@ -20,11 +20,10 @@ import org.quorate.host.ApiClient;
 import org.quorate.host.Hmac;
 import org.quorate.host.Sha256;
 import org.quorate.management.OperationException;
-import org.quorate.management.keys.Secrets;
 
 /**
- * The requests between the nodes, on the HTTPS port. Certificates are not verified, because they depend on /etc/pve.
- * Instead both sides prove that they have the key of the {@link AlertSettings}. A response is bound to its request. A
+ * The requests between the nodes, on the HTTPS port. Each message proves the key of the {@link AlertSettings} by itself, because a node of
+ * release 1.0 cannot do that for the connection. A response is bound to its request. A
  * status could be replayed, which merges nothing new, and never counts as a sign of life. No message has a secret.
  */
 final class AlertProtocol {
@@ -73,7 +72,7 @@ final class AlertProtocol {
             throw new IOException("HTTP status " + response.status()
                     + "; the node lacks the current targets or node list, has stalled, or runs an older release");
         }
-        if (!Secrets.areEqual(
+        if (!Hmac.areEqual(
                 responseProof(digest, response.body()), response.headers().getOrDefault(PROOF, ""))) {
             throw new IOException("the answer is not authenticated");
         }
@@ -83,7 +82,7 @@ final class AlertProtocol {
     /** The proof is checked first, so that a stranger's body is never read. */
     byte[] serve(Exchange exchange, Function<Request, Optional<Response>> handler) throws IOException {
         String digest = exchange.header(DIGEST);
-        byte[] form = Secrets.areEqual(requestProof(digest), exchange.header(PROOF)) ? exchange.body(MAX_BYTES) : null;
+        byte[] form = Hmac.areEqual(requestProof(digest), exchange.header(PROOF)) ? exchange.body(MAX_BYTES) : null;
         if (form == null || !digest.startsWith(Sha256.hex(form))) {
             throw refusal();
         }

@@ -133,7 +133,13 @@ public final class AlertQuery {
                     Background.await(status, Duration.ofMinutes(1)).of(target).orElse(null);
             return state == null
                     ? new Result(target, node, null, "the node has not read this target from /etc/pve")
-                    : new Result(target, node, state.waiting(), sendsTest ? client.test(node, target) : state.error());
+                    : new Result(
+                            target,
+                            node,
+                            state.waiting(),
+                            sendsTest
+                                    ? client.test(node, peers.addresses().getOrDefault(node, List.of()), target)
+                                    : state.error());
         } catch (IOException e) {
             return new Result(target, node, null, "quorate-api cannot be queried: " + e.getMessage());
         }

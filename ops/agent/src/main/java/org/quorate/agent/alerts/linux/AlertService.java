@@ -60,6 +60,11 @@ public final class AlertService {
         return running.serve(exchange);
     }
 
+    /** Returns the key of the targets, if there are any. */
+    public Optional<String> key() {
+        return Optional.ofNullable(loop).map(AlertLoop::key);
+    }
+
     /** Tells the doctor what keeps alerts from being sent. This does not block. */
     public void publishProblems(ServiceProblemFile file) {
         AlertLoop running = loop;

@@ -1,8 +1,7 @@
 package org.quorate.diagnosis.check.join;
 
 import org.quorate.diagnosis.fact.NodeFacts;
-import org.quorate.diagnosis.fact.PmxcfsFacts;
-import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.CommandRisk;
@@ -25,25 +24,24 @@ public final class ReinstalledNodeCheck extends HealthCheck {
     @Override
     public void examine(DoctorCheckContext exam) {
 
-        for (RespondingNode node : exam.nodes()) {
+        NodeFacts own = exam.cluster().own().facts();
+        for (NodeQueryResult node : exam.cluster().answers()) {
             NodeFacts facts = node.facts();
-            PmxcfsFacts tree = facts.tree();
-            boolean hasNoTree = tree == null
-                    ? !facts.unknown().containsKey(NodeFacts.TREE)
-                            && exam.cluster().own().facts().tree() != null
-                    : tree.isLocal() && tree.settings().nodes().isEmpty() && !tree.changing() && !tree.hasJoinJournal();
-            if (!hasNoTree
-                    || facts.conf() != null
-                    || facts.ring() != null
-                    || facts.unknown().containsKey(NodeFacts.CONF)
-                    || exam.cluster().own().facts().settings().node(node.id()).isEmpty()) {
+            boolean isAlone = facts == null
+                    ? node.failure().startsWith(NodeQueryResult.CLAIMS_NO_CLUSTER) && own.tree() != null
+                    : facts.hasNoCluster()
+                            && (facts.tree() == null
+                                    ? own.tree() != null
+                                    : facts.tree().isLocal());
+            if (!isAlone || own.settings().node(node.id()).isEmpty()) {
                 continue;
             }
             exam.report(
                             Severity.FAILURE,
                             node.id(),
-                            node + " was reinstalled or separated, but the cluster still lists it")
-                    .because("the machine at its address, " + facts.host()
+                            exam.cluster().title(node.id())
+                                    + " was reinstalled or separated, but the cluster still lists it")
+                    .because("the machine at its address, " + (facts == null ? node.address() : facts.host())
                             + ", has no corosync.conf, and none of the cluster's files")
                     .explains(AffectedComponent.node(node.id()))
                     .infers(AffectedComponent.conf(node.id()))
@@ -54,7 +52,7 @@ public final class ReinstalledNodeCheck extends HealthCheck {
                             "To bring it back, run 'pvecm replace --invite -' there with the token that this command prints."
                                     + " If it has left for good, remove it from the node list instead.",
                             new CommandRisk("nothing, if the token stays secret; it admits one machine for 30 minutes"),
-                            exam.cluster().own().facts().isTreeWritable() ? "quorate pvecm invite" : "");
+                            own.isTreeWritable() ? "quorate pvecm invite" : "");
         }
     }
 }
