@@ -10,9 +10,12 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
+import org.quorate.host.AddressResolution;
 import org.quorate.host.HostName;
+import org.quorate.host.LxcContainers;
 import org.quorate.management.spi.NetworkAccess;
 import org.quorate.posix.net.InterfaceAddress;
 import org.quorate.posix.net.NameResolver;
@@ -37,6 +40,16 @@ public final class LinuxNetwork implements NetworkAccess {
     @Override
     public List<InterfaceAddress> interfaces() throws IOException {
         return NetworkInterfaces.addresses();
+    }
+
+    @Override
+    public Set<String> runningContainers() throws IOException {
+        return LxcContainers.running();
+    }
+
+    @Override
+    public Set<String> ownersOf(IpAddress address, InterfaceAddress link) throws IOException {
+        return AddressResolution.ownersOf(address, link.device());
     }
 
     @Override

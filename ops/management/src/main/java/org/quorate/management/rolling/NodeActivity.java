@@ -39,7 +39,6 @@ public record NodeActivity(
     private static final Path BLOCK_DEVICES = Path.of("/sys/block");
     private static final Pattern OSD_SOCKET = Pattern.compile("(?m)/ceph-osd\\.\\d+\\.asok$");
     private static final Path QEMU_PIDS = Path.of("/run/qemu-server");
-    private static final Pattern CONTAINER_SOCKET = Pattern.compile("(?m) @/var/lib/lxc/(\\d+)/command@*$");
 
     /** Returns the answer of the route. */
     public static JsonNode answer(ManagedHost host) throws IOException {
@@ -49,7 +48,7 @@ public record NodeActivity(
         if (RollingJob.isActive(host, "pacemaker.service")) {
             json.withArrayProperty("corosync_users").add("Pacemaker");
         }
-        runningGuests(host.files()).forEach(json.putArray("guests")::add);
+        runningGuests(host).forEach(json.putArray("guests")::add);
         replicatedStorage(host.files()).forEach(json.putArray("replicas")::add);
         return json;
     }
@@ -115,7 +114,8 @@ public record NodeActivity(
         return kinds;
     }
 
-    private static List<String> runningGuests(FileAccess files) throws IOException {
+    private static List<String> runningGuests(ManagedHost host) throws IOException {
+        FileAccess files = host.files();
         List<String> guests = new ArrayList<>();
         for (Path file : files.isDirectory(QEMU_PIDS) ? files.list(QEMU_PIDS) : List.<Path>of()) {
             String name = String.valueOf(file.getFileName());
@@ -125,12 +125,7 @@ public record NodeActivity(
                 guests.add("vm:" + name.replace(".pid", ""));
             }
         }
-        CONTAINER_SOCKET
-                .matcher(files.text(SOCKETS))
-                .results()
-                .map(socket -> "ct:" + socket.group(1))
-                .distinct()
-                .forEach(guests::add);
+        host.network().runningContainers().forEach(id -> guests.add("ct:" + id));
         return guests;
     }
 }

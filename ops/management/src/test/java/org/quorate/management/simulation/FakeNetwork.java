@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.config.CryptoParameters;
@@ -36,6 +37,16 @@ record FakeNetwork(FakeNode node, Object process) implements NetworkAccess {
         return node.addresses.stream()
                 .map(address -> new InterfaceAddress("eth0", 2, address, 24, MTU, true, false))
                 .toList();
+    }
+
+    @Override
+    public Set<String> runningContainers() {
+        return node.containers;
+    }
+
+    @Override
+    public Set<String> ownersOf(IpAddress address, InterfaceAddress link) throws IOException {
+        throw new IOException("the simulated network has no ARP");
     }
 
     @Override

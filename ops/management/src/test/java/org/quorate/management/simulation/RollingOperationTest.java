@@ -303,7 +303,7 @@ class RollingOperationTest {
 
     @Test
     void unmanagedGuestsNeedConsentToAReboot() {
-        cluster.node("b").put("/proc/net/unix", "0: 2 0 1 1 7 @/var/lib/lxc/200/command\n");
+        cluster.node("b").containers.add("200");
         cluster.node("b").put("/run/qemu-server/100.pid", "77\n");
         cluster.node("b").put("/proc/77/cmdline", "kvm\0-pidfile\0/var/run/qemu-server/100.pid\0");
         refused(start(cluster, reboot()), "runs vm:100, which HA does not manage");

@@ -10,17 +10,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import org.quorate.host.LxcContainers;
 
 /** Finds the guests that have a process on this node, without starting Perl (spec 75 §11.2). */
 final class GuestProcesses {
     /** The guests of this machine. */
     static final GuestProcesses LOCAL =
             new GuestProcesses(Path.of("/proc"), Path.of("/run/qemu-server"), Path.of("/var/log/pve/tasks/active"));
-
-    private static final Pattern CONTAINER_SOCKET =
-            Pattern.compile(" @/var/lib/lxc/(\\d+)/command@*$", Pattern.MULTILINE);
 
     /**
      * The process of a VM.
@@ -69,11 +65,7 @@ final class GuestProcesses {
 
     /** Returns the ids of all running containers. */
     Set<String> containers() throws IOException {
-        return CONTAINER_SOCKET
-                .matcher(Files.readString(proc.resolve("net/unix"), ISO_8859_1))
-                .results()
-                .map(match -> match.group(1))
-                .collect(Collectors.toSet());
+        return LxcContainers.running();
     }
 
     private static String readIfPresent(Path file) throws IOException {

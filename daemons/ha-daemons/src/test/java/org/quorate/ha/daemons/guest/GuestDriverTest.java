@@ -2,6 +2,7 @@ package org.quorate.ha.daemons.guest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.daemons.linux.LinuxMountPoint;
 import org.quorate.ha.store.PveMount;
 import org.quorate.ha.store.PveStore;
+import org.quorate.posix.process.UnixAccounts;
 
 /** Runs the real script against modules that stand in for Proxmox's, with real processes. */
 @SuppressWarnings("NullAway.Init") // The fields are set before each test.
@@ -128,6 +130,25 @@ class GuestDriverTest {
 
     private static void assertFails(Runnable operation, String reason) {
         assertThatExceptionOfType(HaException.class).isThrownBy(operation::run).withMessageContaining(reason);
+    }
+
+    @Test
+    void anotherUsersSocketNeitherFakesNorHidesAContainer() throws IOException {
+        assumeTrue(UnixAccounts.effectiveUser() == 0, "only root can act as another user");
+        // The padded name leaves the real one free. The connection that is never accepted has the name too, and no
+        // owner.
+        helper("fake", """
+                use IO::Socket::UNIX; $> = 65534;
+                my $name = "\\0/var/lib/lxc/%s/command\\0";
+                my $server = IO::Socket::UNIX->new(Local => $name, Listen => 1) or die;
+                my $client = IO::Socket::UNIX->new(Peer => $name) or die;
+                print $/; sleep 60""".formatted(ID));
+        assertThat(runs(CT)).isFalse();
+        assertThat(new GuestContainment(processes).hasProcess(CT)).isFalse();
+
+        driver.start(CT);
+        assertThat(runs(CT)).isTrue();
+        assertThat(new GuestContainment(processes).hasProcess(CT)).isTrue();
     }
 
     @Test
