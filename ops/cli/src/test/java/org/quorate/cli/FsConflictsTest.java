@@ -149,6 +149,15 @@ final class FsConflictsTest {
     }
 
     @Test
+    void theSecretOfAnHaResourceIsNotDeleted() throws Exception {
+        String secret = "priv/ha-secrets/7";
+        merge(tree -> tree.write(secret, "a=b"), tree -> tree.delete(secret), tree -> tree.write("theirs", "winner"));
+        conflicts("--restore");
+        assertThat(console.err()).contains("skipped " + secret);
+        assertThat(files()).containsEntry(secret, "a=b");
+    }
+
+    @Test
     void listsWhatEachSideDidAndRestoresWhatOnlyTheLoserChanged() throws Exception {
         mergeEveryCombination(0);
         served = InProcessPmxcfs.in(state);

@@ -23,6 +23,7 @@ final class FsHaFilesTest {
             "ha/crm_commands",
             "ha/confirmed_off",
             "ha/shutdown",
+            "ha/downgrade",
             "nodes/a/lrm_status",
             "priv/ha-lease.key");
 

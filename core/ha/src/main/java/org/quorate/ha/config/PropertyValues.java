@@ -130,6 +130,7 @@ public final class PropertyValues {
 
     private static void requireHealthCheck(String value) {
         requireLength(value);
+        requireResolved(value);
         HealthCheck _ = HealthCheck.parse(value);
     }
 
@@ -145,7 +146,15 @@ public final class PropertyValues {
 
     private static void requireParameters(String value) {
         requireLength(value);
+        requireResolved(value);
         Map<String, String> _ = AgentParameters.parse(value);
+    }
+
+    private static void requireResolved(String value) {
+        if (ResourceSecrets.isReference(value)) {
+            throw new HaException("/etc/pve/" + ResourceSecrets.pathOf(value)
+                    + " does not supply it; restore that file, or write the value in place of the reference");
+        }
     }
 
     private static void requireFenceAgent(String value) {

@@ -63,6 +63,11 @@ public record SectionFile(
         return new SectionFile(format, List.copyOf(sections.values()), digest, blocks, finalRemarks, damage);
     }
 
+    /** Returns a copy with the digest of another text. */
+    public SectionFile withDigestOf(String text) {
+        return new SectionFile(format, sections, SectionReader.digest(text), blocks, finalRemarks, damage);
+    }
+
     /** Returns the section of this service id, or of this name of a rule or group. */
     public Optional<Section> get(String key) {
         return sections.stream()

@@ -230,7 +230,8 @@ final class SectionReader {
                     open.sections.size() - 1, section.with(key, encoded ? PropertyValues.decodeComment(value) : value));
         } catch (HaException refused) {
             String message = " (section '" + key() + "') - unable to parse value of '" + (isKnown ? key : shown(key))
-                    + "': " + String.valueOf(refused.getMessage()).replace("'" + text + "'", "'" + shown(text) + "'");
+                    + "': "
+                    + String.valueOf(refused.getMessage()).replace("'" + text + "'", "'" + shown(key, text) + "'");
             if (text.equals(section.properties().get(key))) {
                 warn(lineNumber, message);
             } else if (mayBeNewInProxmox(key)) {
@@ -298,6 +299,10 @@ final class SectionReader {
         return " - ignore config line: " + shown(line);
     }
 
+    private String shown(String key, String value) {
+        return shown(ResourceSecrets.isSecret(key, value) ? value.replaceFirst("(?s)([\\s?]).*", "$1...") : value);
+    }
+
     /** Warnings end up in the journal, in the status and in reports that operators pass on. */
     private String shown(String text) {
         return switch (format) {
@@ -321,7 +326,7 @@ final class SectionReader {
         warnings.accept(format.location(line) + rest);
     }
 
-    private static String digest(String text) {
+    static String digest(String text) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(SurrogateEscape.encode(text)));
         } catch (NoSuchAlgorithmException impossible) {

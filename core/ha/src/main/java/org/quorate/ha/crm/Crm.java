@@ -134,8 +134,20 @@ public final class Crm {
         }
         changeState(refreshed);
         work(refreshed);
+        if (demand == Demand.WORK && !ended && env.policy().demandsProof()) {
+            placeSecrets();
+        }
         scheduler.follow(master == null ? new ManagerStatus() : master.status());
         return env.restOfRound(start, state == State.MASTER);
+    }
+
+    private void placeSecrets() {
+        try {
+            env.store().placeSecrets(state == State.MASTER);
+        } catch (HaException failure) {
+            log.warn("unable to move the secrets of the resources, trying again in the next round - "
+                    + failure.getMessage());
+        }
     }
 
     /** Every CRM times the locks, so that a new master need not start from zero. */

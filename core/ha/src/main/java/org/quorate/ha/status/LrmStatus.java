@@ -25,8 +25,8 @@ public record LrmStatus(
         @Nullable GuardReport guard,
         SortedMap<String, FailureReport> failures,
         int featureLevel) {
-    /** From this level on, a node's manager knows {@code restart}, {@code cleanup}, failure counts and negative node affinity. */
-    public static final int FEATURE_LEVEL = 1;
+    /** The level of this release. 1 stands for version 4 of the HA files, and 2 for version 5. */
+    public static final int FEATURE_LEVEL = 2;
 
     /** Stands for a file that does not exist. */
     public static final LrmStatus MISSING = new LrmStatus(null, LrmMode.UNKNOWN, 0, Collections.emptySortedMap(), null);
@@ -41,9 +41,14 @@ public record LrmStatus(
         this(state, mode, timestamp, results, guard, Collections.emptySortedMap(), guard == null ? 0 : FEATURE_LEVEL);
     }
 
-    /** Returns whether the node's manager understands all commands and properties of this release. */
-    public boolean hasCurrentFeatures() {
-        return featureLevel >= FEATURE_LEVEL;
+    /** Returns whether the node's manager knows {@code restart}, {@code cleanup}, failure counts and negative node affinity. */
+    public boolean knowsVersion4() {
+        return featureLevel >= 1;
+    }
+
+    /** Returns whether the node's manager can read the secrets of resources from their private files. */
+    public boolean knowsVersion5() {
+        return featureLevel >= 2;
     }
 
     /** Returns the mode, which is {@code active} if the file has none. */

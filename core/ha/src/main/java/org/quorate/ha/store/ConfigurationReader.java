@@ -12,6 +12,7 @@ import org.quorate.ha.ResourceOption;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.DatacenterConfig;
 import org.quorate.ha.config.RequestedState;
+import org.quorate.ha.config.ResourceSecrets;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
@@ -28,9 +29,9 @@ public final class ConfigurationReader {
     /** Has the term of the last master that kept the copies up to date. */
     static final String TERM = "ha/last-good/term";
 
-    private record Parsed(String text, SectionFile file, List<String> faults) {}
+    private record Parsed(String stored, String text, SectionFile file, List<String> faults) {}
 
-    private record Repaired(String digest, String lastGood, SectionFile file) {}
+    private record Repaired(Parsed source, String lastGood, SectionFile file) {}
 
     private final UnaryOperator<String> contents;
     private final Consumer<String> warnings;
@@ -42,6 +43,7 @@ public final class ConfigurationReader {
     private String statusText = "";
     private ManagerStatus status = new ManagerStatus();
     private long unrecordedTerm;
+    private boolean hasSeenSecrets;
 
     /**
      * Creates a reader.
@@ -61,7 +63,7 @@ public final class ConfigurationReader {
                 : "ha/last-good/" + path.substring(path.indexOf('/') + 1) + ".copy";
     }
 
-    /** Returns the paths of all files that {@link #read} may need for these formats. */
+    /** Returns the paths of all files that {@link #read} may need for these formats, apart from those of {@link ResourceSecrets}. */
     public static List<String> sourcesOf(SectionFormat... formats) {
         List<String> paths = new ArrayList<>(List.of(PveStore.MANAGER_STATUS, TERM));
         for (SectionFormat format : formats) {
@@ -71,32 +73,49 @@ public final class ConfigurationReader {
     }
 
     public SectionFile read(SectionFormat format) {
-        SectionFile file = parse(format).file();
+        Parsed source = parse(format);
+        SectionFile file = source.file();
         if (file.isIntact()) {
             return file;
         }
         String lastGood =
                 lastGood(format.path()).orElseGet(() -> heldByStatus(file).meaning());
         Repaired last = repaired.get(format);
-        if (last == null
-                || !last.digest().equals(file.digest())
-                || !last.lastGood().equals(lastGood)) {
+        if (last == null || !last.source().equals(source) || !last.lastGood().equals(lastGood)) {
             // The only faults of a copy are the marks of held sections.
-            last = new Repaired(file.digest(), lastGood, file.withLastGood(format.parse(lastGood, _ -> {})));
+            last = new Repaired(source, lastGood, file.withLastGood(format.parse(lastGood, _ -> {})));
             repaired.put(format, last);
         }
         return last.file();
     }
 
     private Parsed parse(SectionFormat format) {
-        String text = contents.apply(format.path());
+        String stored = contents.apply(format.path());
+        String text = withSecrets(format.path(), stored);
         Parsed last = parsed.get(format);
-        if (last == null || !last.text().equals(text)) {
+        if (last == null || !last.stored().equals(stored) || !last.text().equals(text)) {
             List<String> faults = new ArrayList<>();
-            last = new Parsed(text, format.parse(text, warnings.andThen(faults::add)), faults);
+            SectionFile file = format.parse(text, warnings.andThen(faults::add));
+            // Every auditor sees the digest, and could test guesses of a password against one that covered it.
+            last = new Parsed(stored, text, text.equals(stored) ? file : file.withDigestOf(stored), faults);
             parsed.put(format, last);
         }
         return last;
+    }
+
+    /** Returns the content of a file with the secrets to which it refers. */
+    String withSecrets(String path, String stored) {
+        if (!path.equals(SectionFormat.UNITS.path()) && !path.equals(SecretFiles.COPY)) {
+            return stored;
+        }
+        String text = ResourceSecrets.reveal(stored, contents);
+        hasSeenSecrets = hasSeenSecrets || ResourceSecrets.exposes(text);
+        return text;
+    }
+
+    /** Returns whether a file that was read has had a secret. A cluster without any pays nothing for them. */
+    boolean hasSeenSecrets() {
+        return hasSeenSecrets;
     }
 
     public DatacenterConfig readDatacenter() {
@@ -125,7 +144,8 @@ public final class ConfigurationReader {
     }
 
     private Optional<String> lastGood(String path) {
-        return hasCurrentCopies() ? Optional.of(contents.apply(lastGoodPath(path))) : Optional.empty();
+        String copy = lastGoodPath(path);
+        return hasCurrentCopies() ? Optional.of(withSecrets(copy, contents.apply(copy))) : Optional.empty();
     }
 
     /** Lets copies that are current now stay so in this new term of the local master, even if it fails to write {@link #TERM}. */

@@ -20,6 +20,7 @@ import org.quorate.ha.config.ClusterOptions;
 import org.quorate.ha.config.FenceTopology;
 import org.quorate.ha.config.Groups;
 import org.quorate.ha.config.HaSettings;
+import org.quorate.ha.config.ResourceSecrets;
 import org.quorate.ha.config.Resources;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
@@ -55,6 +56,7 @@ public final class PveStore implements HaStore {
     private final Consumer<String> warnings;
     private final ConfigurationReader configuration;
     private final LastGoodCopies copies;
+    private final SecretFiles secrets;
     private final MasterTerm term;
     private final LrmStatusFiles lrmFiles;
     private final Set<String> pathsWithContent = new HashSet<>();
@@ -84,9 +86,14 @@ public final class PveStore implements HaStore {
         this.clock = clock;
         this.warnings = warnings;
         configuration = new ConfigurationReader(this::settledText, warnings);
-        copies = new LastGoodCopies(configuration, this::text, this::put, warnings);
         term = new MasterTerm(files);
         lrmFiles = new LrmStatusFiles(files);
+        secrets = new SecretFiles(files, this::put, lrmFiles, clock, warnings);
+        copies = new LastGoodCopies(
+                configuration,
+                path -> configuration.withSecrets(path, text(path)),
+                (path, text) -> put(path, path.equals(SecretFiles.COPY) ? secrets.concealKnown(text) : text),
+                warnings);
     }
 
     public static String lrmStatusPath(String node) {
@@ -186,8 +193,26 @@ public final class PveStore implements HaStore {
 
     /** Writes a configuration file. The caller must have read it within the same {@link #locked}. */
     public void write(SectionFile file) {
-        put(file.format().path(), file.text());
-        copies.noteWritten(file);
+        String text = file.text();
+        if (file.format() == SectionFormat.UNITS && (configuration.hasSeenSecrets() || ResourceSecrets.exposes(text))) {
+            secrets.write(text, () -> copies.noteWritten(file));
+        } else {
+            put(file.format().path(), text);
+            copies.noteWritten(file);
+        }
+    }
+
+    @Override
+    public void placeSecrets(boolean isMaster) {
+        if (configuration.hasSeenSecrets() && secrets.areMisplaced(isMaster)) {
+            // If another process has the lock, the next round tries again.
+            boolean _ = tryLocked(secrets::move);
+        }
+    }
+
+    /** Returns a warning if the secrets of resources cannot be kept from www-data yet. */
+    public Optional<String> exposureOfSecrets() {
+        return secrets.obstacle().map(SecretFiles::exposure);
     }
 
     /** Refuses a file that {@link #write} would refuse, so that a change of two files can fail before the first. */

@@ -16,6 +16,7 @@ import org.quorate.clusterfs.tree.GuestConfigPath;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.ResourceSecrets;
 import org.quorate.ha.config.Resources;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
@@ -33,7 +34,7 @@ import org.quorate.pmxcfs.control.RefusedException;
 final class HaRestoreRules implements RestoreFilter {
     /** The suffix covers drafts and temporary files. */
     private static final Pattern RUNTIME = Pattern.compile(
-            "(ha/(manager_status|master_term|crm_commands|confirmed_off|shutdown|last-good)|nodes/[^/]+/lrm_status|priv/ha-lease\\.key|priv/ha-[^/]+\\.last-good)([./].*)?");
+            "(ha/(manager_status|master_term|crm_commands|confirmed_off|shutdown|downgrade|last-good)|nodes/[^/]+/lrm_status|priv/ha-lease\\.key|priv/ha-[^/]+\\.last-good)([./].*)?");
 
     private static final String RUNTIME_REASON = "it is runtime state of the HA manager";
 
@@ -73,7 +74,11 @@ final class HaRestoreRules implements RestoreFilter {
     private static Resources resourcesOf(TreeView view) throws IOException, RefusedException {
         Map<String, String> texts = new HashMap<>();
         for (String path : ConfigurationReader.sourcesOf(SectionFormat.RESOURCES, SectionFormat.UNITS)) {
-            texts.put(path, text(view, path));
+            String text = text(view, path);
+            texts.put(path, text);
+            for (String reference : ResourceSecrets.references(text)) {
+                texts.put(ResourceSecrets.pathOf(reference), text(view, ResourceSecrets.pathOf(reference)));
+            }
         }
         ConfigurationReader reader = new ConfigurationReader(path -> texts.getOrDefault(path, ""), _ -> {});
         return Resources.of(
@@ -124,6 +129,10 @@ final class HaRestoreRules implements RestoreFilter {
     private Optional<String> reasonToSkip(String path, byte @Nullable [] content) {
         if (RUNTIME.matcher(path).matches()) {
             return Optional.of(RUNTIME_REASON);
+        }
+        // The present list of resources may be kept, for example because the old one lacks a resource.
+        if (content == null && (path + '/').startsWith(ResourceSecrets.DIRECTORY + '/')) {
+            return Optional.of("an HA resource may still need this check or these parameters");
         }
         if (path.equals(RollingFile.NAME)) {
             return Optional.of("it would bring back an old rolling operation");

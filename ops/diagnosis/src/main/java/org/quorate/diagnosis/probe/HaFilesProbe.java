@@ -10,11 +10,18 @@ import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaDeviceFacts;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
+import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.FenceDevice;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.ResourceSecrets;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.config.ServiceOptions;
 import org.quorate.ha.status.FenceDeviceState;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.store.ConfigurationReader;
 import org.quorate.host.WatchdogAvailability;
 import org.quorate.host.WatchdogChoice;
+import org.quorate.posix.process.UnixAccounts;
 
 /** Reads the HA files of the mount. A child process does that, because the mount may hang. */
 final class HaFilesProbe {
@@ -30,7 +37,7 @@ final class HaFilesProbe {
             echo "${changed:-0}"
             for file in ha/resources.cfg ha/quorate-resources.cfg ha/quorate.cfg ha/rules.cfg ha/groups.cfg ha/manager_status \\
                     datacenter.cfg ha/last-good/term ha/last-good/*.copy priv/ha-fence-devices.cfg \\
-                    priv/ha-fence-devices.cfg.last-good nodes/*/lrm_status; do
+                    priv/ha-fence-devices.cfg.last-good priv/ha-secrets/* nodes/*/lrm_status; do
                 [ -f "$file" ] && [ -r "$file" ] && set -- "$@" "$file"
             done
             """ + PRINT;
@@ -56,7 +63,22 @@ final class HaFilesProbe {
             String watchdogProblem,
             HaDeviceFacts devices,
             Map<String, String> files,
-            PmxcfsFacts tree) {}
+            PmxcfsFacts tree) {
+        /** Returns log lines of an OCF agent without what they may repeat of its parameters. Those of other services stay. */
+        List<String> withoutSecrets(String sid, List<String> lines) {
+            if (lines.isEmpty() || !ServiceIds.type(sid).equals(ServiceIds.OCF_TYPE)) {
+                return lines;
+            }
+            ServiceOptions options = new ConfigurationReader(path -> files.getOrDefault(path, ""), _ -> {})
+                    .read(SectionFormat.UNITS)
+                    .get(sid)
+                    .map(section -> Resource.of(section, null).options())
+                    .orElseGet(() -> ServiceOptions.defaults(sid));
+            return lines.stream()
+                    .map(line -> ResourceSecrets.hide(line, options))
+                    .toList();
+        }
+    }
 
     private HaFilesProbe() {}
 
@@ -71,6 +93,10 @@ final class HaFilesProbe {
                 probeDeadline.less(100), "sh", "-c", SCRIPT, nodePaths.mount().toString());
         int start = output.indexOf('\n') + 1;
         Map<String, String> files = files(output, start);
+        if (nodePaths.practice() == null && UnixAccounts.effectiveUser() != 0) {
+            // A secret that this user may not read is no damage.
+            files.replaceAll((_, text) -> ResourceSecrets.withoutReferences(text));
+        }
         HaFileSummary summary = new HaFileSummary(files, tree.facts().online().keySet());
         long changedMs = 1000 * Long.parseLong(output.substring(0, start).strip());
         WatchdogChoice watchdog =

@@ -44,6 +44,7 @@ final class HaLocalProbes {
     private static final int RESERVE_MS = 100;
 
     private final String node;
+    private final Supplier<Optional<HaFilesProbe.Reading>> files;
     private final Supplier<Optional<HaClusterState>> state;
     private final Supplier<List<HaFacts.Event>> events;
     private final ProbeDeadline deadline;
@@ -79,11 +80,12 @@ final class HaLocalProbes {
     /** The suppliers wait for other probes, and are called only in the threads of these. */
     HaLocalProbes(
             String node,
-            Supplier<Optional<HaClusterState>> state,
+            Supplier<Optional<HaFilesProbe.Reading>> files,
             Supplier<List<HaFacts.Event>> events,
             ProbeDeadline deadline) {
         this.node = node;
-        this.state = state;
+        this.files = files;
+        this.state = () -> files.get().map(HaFilesProbe.Reading::state);
         this.events = events;
         this.deadline = deadline;
     }
@@ -126,6 +128,15 @@ final class HaLocalProbes {
     private List<Instance> instances(List<Family> families) throws IOException {
         List<Instance> instances =
                 new ArrayList<>(HaUnitProbe.instances(families, this::isSuspect, deadline.less(RESERVE_MS)));
+        files.get()
+                .ifPresent(reading -> instances.replaceAll(each -> new Instance(
+                        each.service(),
+                        each.unit(),
+                        each.state(),
+                        each.ageMs(),
+                        reading.withoutSecrets(each.service(), each.errors()),
+                        each.errorAgeMs(),
+                        reading.withoutSecrets(each.service(), each.lastLines()))));
         Set<String> held = heldAddresses().keySet();
         services().stream()
                 .map(HaClusterState.Service::id)

@@ -155,7 +155,7 @@ final class StagedProbeRunner {
         startedSecond.complete(second);
         HaLocalProbes.Pending ha = new HaLocalProbes(
                         nodePaths.nodeName(),
-                        () -> second.haFiles().peek(Optional.empty(), whole).map(HaFilesProbe.Reading::state),
+                        () -> second.haFiles().peek(Optional.empty(), whole),
                         () -> second.haEvents().peek(List.of(), whole),
                         whole)
                 .start(probeExecutor, isMachine, second.setup()::ways);

@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.base.IpAddress;
 import org.quorate.diagnosis.fact.PreflightFacts;
-import org.quorate.diagnosis.fact.SecretRedactor;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.ResourceSecrets;
 
 /** Inspects the agent of an OCF resource, and what its parameters name. */
 record OcfRequirements(Inspection inspection, Resource resource, String ocfRoot) {
@@ -177,14 +177,7 @@ record OcfRequirements(Inspection inspection, Resource resource, String ocfRoot)
         if (outcome.status() != 0) {
             List<String> reasons = Inspection.matches("ocf-exit-reason:(.+)", outcome.errors());
             String error = reasons.isEmpty() ? outcome.complaint() : reasons.getLast();
-            for (Map.Entry<String, String> each :
-                    resource.options().parameters().entrySet()) {
-                if (each.getKey().matches("(?i).*(pass|pwd|secret|token|key|credential).*")
-                        && each.getValue().matches("[^/].*")) {
-                    error = error.replace(each.getValue(), SecretRedactor.HIDDEN);
-                }
-            }
-            inspection.testFailed("the validation of " + agent, error);
+            inspection.testFailed("the validation of " + agent, ResourceSecrets.hide(error, resource.options()));
         }
     }
 }

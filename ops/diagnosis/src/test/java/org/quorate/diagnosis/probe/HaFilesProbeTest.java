@@ -65,13 +65,15 @@ class HaFilesProbeTest {
     }
 
     private Optional<HaClusterState> read() throws IOException {
+        return reading().map(HaFilesProbe.Reading::state);
+    }
+
+    private Optional<HaFilesProbe.Reading> reading() throws IOException {
         NodePaths paths = new NodePaths(
                 mount, mount, mount.resolve("config.db"), new NodePaths.LocalClusterNode("a", mount, mount, Map::of));
         ProbeDeadline deadline = ProbeDeadline.of(Duration.ofMinutes(1));
         PmxcfsProbe.Reading tree = PmxcfsProbe.inspect(paths, deadline);
-        return tree.hasHaServices()
-                ? HaFilesProbe.read(paths, tree, deadline).map(HaFilesProbe.Reading::state)
-                : Optional.empty();
+        return tree.hasHaServices() ? HaFilesProbe.read(paths, tree, deadline) : Optional.empty();
     }
 
     @Test
@@ -241,6 +243,20 @@ class HaFilesProbeTest {
                 .hasSize(HaHistoryProbe.MAX_EVENTS + 1)
                 .startsWith(new HaFacts.Event(5, HaFacts.Event.RESET, "error", "why"));
         assertThat(HaHistoryProbe.read(mount.resolve("none"))).isEmpty();
+    }
+
+    @Test
+    void privateParametersAreReadAndKeptOutOfTheAgentsLogLines() throws IOException {
+        Files.createDirectories(mount.resolve("priv/ha-secrets"));
+        write("priv/ha-secrets/7", "word=hunter2\n");
+        write("ha/quorate-resources.cfg", "ocf: db\n\tagent test:Db\n\tparams private:7\n");
+        HaFilesProbe.Reading reading = reading().orElseThrow();
+
+        assertThat(FactsJson.MAPPER.writeValueAsString(reading.state()))
+                .contains("test:Db")
+                .doesNotContain("hunter2", "line 3");
+        assertThat(reading.withoutSecrets("ocf:db", List.of("refused: hunter2")))
+                .containsExactly("refused: (hidden)");
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.quorate.ha.config.ResourceSecrets;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.store.ConfigurationReader;
 import org.quorate.ha.store.PveStore;
@@ -159,6 +160,7 @@ public final class ClusterLeave {
                 EtcPve.PRIVATE.resolve("removed-nodes"),
                 EtcPve.ROOT.resolve("ha"),
                 EtcPve.ROOT.resolve(PveStore.LEASE_KEY),
+                EtcPve.ROOT.resolve(ResourceSecrets.DIRECTORY),
                 EtcPve.ROOT.resolve(PveStore.lrmStatusPath(name)),
                 EtcPve.ROOT.resolve(SectionFormat.FENCE_DEVICES.path()),
                 EtcPve.ROOT.resolve(ConfigurationReader.lastGoodPath(SectionFormat.FENCE_DEVICES.path())),

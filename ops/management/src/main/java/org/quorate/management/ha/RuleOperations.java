@@ -129,7 +129,7 @@ record RuleOperations(HaFiles files) {
                 throw invalid(updated, "nodes", List.of(RuleChecks.AVOIDS_ALL_NODES));
             }
             // A master that skips the key moves the services onto the nodes that they must avoid.
-            files.requireManagers("negative node rules", LrmStatus::hasCurrentFeatures);
+            files.requireManagers("negative node rules", LrmStatus::knowsVersion4);
         }
         SectionFile changed = rules.with(updated);
         StartOrder order = files.store.readResources().order();

@@ -243,7 +243,7 @@ final class ServiceExplanation {
                                 + ". " + request("disabled")
                                 + " to clear the error, and then set the state to started."
                                 + (snapshot.lrm(String.valueOf(snapshot.status().masterNode))
-                                                .hasCurrentFeatures()
+                                                .knowsVersion4()
                                         ? " 'ha-manager cleanup " + sid + "' does both."
                                         : ""));
     }

@@ -150,13 +150,19 @@ class HaPreconditionsTest {
 
     @Test
     void aNodeWithoutQuorumLeavesOnlyAfterARebootAndWithoutItsHaGuests() {
-        FakeCluster cluster = switchedOff(after(withHaGuest(TWO, "b"), write("a", "priv/alerts.json", "{}")), "a");
+        FakeCluster cluster = switchedOff(
+                after(
+                        withHaGuest(TWO, "b"),
+                        write("a", "priv/alerts.json", "{}"),
+                        write("a", "priv/ha-secrets/7", "a=b")),
+                "a");
         assertRefused(cluster, LEAVE, "vm:500", "reboot");
         cluster.node("b").put(FakeHaManager.BOOT_ID, "next");
         cluster = after(cluster, LEAVE);
         assertThat(file(cluster, "b", "nodes/b/qemu-server/500.conf")).isEmpty();
         assertThat(file(cluster, "b", SectionFormat.FENCE_DEVICES.path())).isEmpty();
         assertThat(file(cluster, "b", "priv/alerts.json")).isEmpty();
+        assertThat(file(cluster, "b", "priv/ha-secrets/7")).isEmpty();
     }
 
     @Test

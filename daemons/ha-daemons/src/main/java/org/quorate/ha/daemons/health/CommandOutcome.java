@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.quorate.host.Subprocess;
 
 /**
@@ -50,6 +51,11 @@ public record CommandOutcome(OptionalInt status, String output) {
 
     public boolean hasSucceeded() {
         return status.equals(OptionalInt.of(0));
+    }
+
+    /** Returns the outcome with another output, such as one without secrets. */
+    public CommandOutcome withOutput(UnaryOperator<String> change) {
+        return new CommandOutcome(status, change.apply(output));
     }
 
     /** Says how the command has ended, as the rest of a sentence whose subject is the command. */

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.ResourceSecrets;
 import org.quorate.ha.daemons.health.CommandOutcome;
 import org.quorate.host.Subprocess;
 
@@ -61,11 +62,13 @@ final class OcfAgents {
 
     /** Asks the agent about a resource that has no recorded definition. */
     CommandOutcome probe(Resource resource, Duration timeout) throws IOException {
-        return CommandOutcome.of(words(resource, "probe", timeout), input(resource), timeout);
+        return CommandOutcome.of(words(resource, "probe", timeout), input(resource), timeout)
+                .withOutput(output -> ResourceSecrets.hide(output, resource.options()));
     }
 
     CommandOutcome monitor(Resource resource, Duration timeout) throws IOException {
-        return CommandOutcome.of(words(resource, "monitor", timeout), new byte[0], timeout);
+        return CommandOutcome.of(words(resource, "monitor", timeout), new byte[0], timeout)
+                .withOutput(output -> ResourceSecrets.hide(output, resource.options()));
     }
 
     CommandOutcome stop(String name) throws IOException {

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.ResourceSecrets;
 import org.quorate.ha.daemons.health.CommandOutcome;
 import org.quorate.ha.spi.ResourceDriver;
 
@@ -186,7 +187,8 @@ public final class OcfDriver implements ResourceDriver {
         try {
             // The unit was not active, or the agent has failed in it.
             if (definitions.mayRun(ServiceIds.name(sid))) {
-                CommandOutcome outcome = agents.stop(ServiceIds.name(sid));
+                CommandOutcome outcome = agents.stop(ServiceIds.name(sid))
+                        .withOutput(output -> resource == null ? "" : ResourceSecrets.hide(output, resource.options()));
                 if (!outcome.hasSucceeded()) {
                     throw new IOException("the agent " + outcome.describe());
                 }

@@ -47,6 +47,13 @@ class HealthChecksTest {
     }
 
     @Test
+    void neitherTheArgumentsOfTheShellNorItsOutputShowTheCommand() {
+        assertThat(run("exec:WORD=hunter2; ! grep -q \"$WORD\" /proc/$$/cmdline", AMPLE))
+                .isEmpty();
+        assertThat(run("exec:echo hunter2; false", AMPLE)).contains("the command has exited with status 1: (hidden)");
+    }
+
+    @Test
     void aCommandIsJudgedByItsStatus() {
         assertThat(run("exec:test \"$(printf %s 'ä' | wc -c)\" = 2", AMPLE)).isEmpty();
         assertThat(run("exec:echo one; echo two >&2; exit 3", AMPLE))

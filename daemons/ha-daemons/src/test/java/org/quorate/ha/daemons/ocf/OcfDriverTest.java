@@ -98,6 +98,15 @@ class OcfDriverTest implements ResourceDriver {
     }
 
     @Test
+    void aFailedCheckDoesNotRepeatAParameter() throws IOException {
+        script("resource.d/test/Login", "echo \"refused: $OCF_RESKEY_word\"; exit 1");
+        Resource resource = Resource.of(
+                Section.of("ocf", "data").with("agent", "test:Login").with("params", "word=hunter2"), null);
+        definitions.recordStart(resource, 0);
+        assertThat(driver.check(resource)).contains("the agent's monitor has exited with status 1: refused: (hidden)");
+    }
+
+    @Test
     void whatAStopHasLeftInTheUnitGetsTimeToExit() throws IOException, InterruptedException {
         Process leftover = new ProcessBuilder("sh", "-c", "trap 'sleep 0.3; : >saved; exit' TERM; echo; read line")
                 .directory(root.toFile())

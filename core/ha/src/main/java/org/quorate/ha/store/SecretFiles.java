@@ -1,0 +1,174 @@
+package org.quorate.ha.store;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.quorate.ha.HaException;
+import org.quorate.ha.config.ResourceSecrets;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.spi.ClusterFileSystem;
+import org.quorate.ha.spi.HaClock;
+import org.quorate.ha.status.LrmStatus;
+
+/**
+ * Keeps the {@link ResourceSecrets} of the file of host services, and of its last good copy, in files that only root can read. While a
+ * node has a manager that cannot read those, the secrets are in the clear.
+ *
+ * <p>The file of a secret is written before the first reference to it, never changes, and is deleted after the last reference. So each
+ * change takes effect with one atomic write, and a crash at any step leaves at most a file that nothing refers to.
+ */
+final class SecretFiles {
+    private static final String FILE = SectionFormat.UNITS.path();
+    static final String COPY = ConfigurationReader.lastGoodPath(FILE);
+
+    /** The package touches this file before a downgrade, because the older manager cannot report itself yet. */
+    private static final String DOWNGRADE = "ha/downgrade";
+
+    private static final long DOWNGRADE_SECONDS = 600;
+
+    private final ClusterFileSystem files;
+    private final BiConsumer<String, String> writer;
+    private final LrmStatusFiles lrmFiles;
+    private final HaClock clock;
+    private final Consumer<String> warnings;
+
+    SecretFiles(
+            ClusterFileSystem files,
+            BiConsumer<String, String> writer,
+            LrmStatusFiles lrmFiles,
+            HaClock clock,
+            Consumer<String> warnings) {
+        this.files = files;
+        this.writer = writer;
+        this.lrmFiles = lrmFiles;
+        this.clock = clock;
+        this.warnings = warnings;
+    }
+
+    /**
+     * Returns why the secrets must be in the clear. An absent node counts with the manager that last ran on it. Proxmox's manager does not
+     * read the file, and a node without a manager reports itself before it runs anything.
+     */
+    Optional<String> obstacle() {
+        Members members = Members.parseOrNone(text(Members.FILE));
+        HaException.require(!members.localNode().isEmpty(), "the list of the nodes cannot be read");
+        for (String node : members.presence().keySet()) {
+            LrmStatus lrm = lrmFiles.stored(node);
+            if (lrm.guard() != null && !lrm.knowsVersion5()) {
+                return Optional.of("the HA manager that last ran on node '" + node + "' is an older release");
+            }
+        }
+        return files.modificationTime(DOWNGRADE).stream()
+                        .anyMatch(time -> Math.abs(clock.epochSeconds() - time) < DOWNGRADE_SECONDS)
+                ? Optional.of("a node is being downgraded")
+                : Optional.empty();
+    }
+
+    static String exposure(String obstacle) {
+        return "www-data can read the checks and parameters in /etc/pve/" + FILE + ", because " + obstacle
+                + "; they move to /etc/pve/" + ResourceSecrets.DIRECTORY + " when all nodes run this release";
+    }
+
+    /** Returns whether {@link #move} would change something. A node that is not the master only helps an older master to its secrets. */
+    boolean areMisplaced(boolean isMaster) {
+        List<String> texts = List.of(text(FILE), text(COPY));
+        return obstacle().isPresent()
+                ? texts.stream().anyMatch(text -> !reveal(text).equals(text))
+                : isMaster && texts.stream().anyMatch(ResourceSecrets::exposes);
+    }
+
+    /** Puts the secrets where they belong, and changes the meaning of no file. The caller must hold the lock. */
+    void move() {
+        Set<String> former = references();
+        Optional<String> obstacle = obstacle();
+        finish(relocate(FILE, obstacle.isEmpty()), obstacle.isEmpty(), former);
+        obstacle.map(SecretFiles::exposure).ifPresent(warnings);
+    }
+
+    /** Writes the file of host services, and then lets the caller update the copy. The caller must hold the lock. */
+    void write(String text, Runnable updateCopy) {
+        Set<String> former = references();
+        boolean isPrivate;
+        try {
+            isPrivate = obstacle().isEmpty();
+        } catch (HaException unknown) {
+            // One node's damaged status must not keep anybody from stopping a service.
+            warnings.accept("unable to find out whether all nodes can read private secrets - " + unknown.getMessage());
+            isPrivate = !former.isEmpty();
+        }
+        String placed = isPrivate ? conceal(text) : text;
+        writer.accept(FILE, placed);
+        updateCopy.run();
+        finish(placed, isPrivate, former);
+    }
+
+    /** Returns the text with references for the secrets that have one already. This needs no lock, because it writes nothing. */
+    String concealKnown(String text) {
+        if (!ResourceSecrets.exposes(text)) {
+            return text;
+        }
+        Map<String, String> known = referencesByValue();
+        return ResourceSecrets.conceal(text, value -> known.getOrDefault(value, value));
+    }
+
+    /** Deletes only what this change has dropped. A section that an operator has cut out of the file may come back. */
+    private void finish(String file, boolean isPrivate, Set<String> former) {
+        ResourceSecrets.references(file + "\n" + relocate(COPY, isPrivate)).forEach(former::remove);
+        former.forEach(reference -> files.delete(ResourceSecrets.pathOf(reference)));
+    }
+
+    private String relocate(String path, boolean isPrivate) {
+        String text = text(path);
+        String placed = isPrivate ? conceal(text) : reveal(text);
+        if (!placed.equals(text)) {
+            // An editor takes no lock, and may have saved the file while the secrets were being written.
+            HaException.require(text(path).equals(text), "/etc/pve/" + path + " has just been changed");
+            writer.accept(path, placed);
+        }
+        return placed;
+    }
+
+    private String conceal(String text) {
+        Map<String, String> known = referencesByValue();
+        return ResourceSecrets.conceal(text, value -> known.computeIfAbsent(value, this::store));
+    }
+
+    /** The ids grow with the clock, so that a reference in an old version of the file does not find the secret of another resource. */
+    private String store(String value) {
+        long id = Math.max(
+                clock.epochSeconds() * 1000,
+                references().stream().mapToLong(ResourceSecrets::idOf).max().orElse(0) + 1);
+        while (files.modificationTime(ResourceSecrets.pathOf(ResourceSecrets.reference(id)))
+                .isPresent()) {
+            id++;
+        }
+        String reference = ResourceSecrets.reference(id);
+        writer.accept(ResourceSecrets.pathOf(reference), value + "\n");
+        return reference;
+    }
+
+    private Map<String, String> referencesByValue() {
+        Map<String, String> byValue = new HashMap<>();
+        references()
+                .forEach(reference -> byValue.putIfAbsent(
+                        text(ResourceSecrets.pathOf(reference)).strip(), reference));
+        return byValue;
+    }
+
+    private Set<String> references() {
+        return new TreeSet<>(ResourceSecrets.references(text(FILE) + "\n" + text(COPY)));
+    }
+
+    private String reveal(String text) {
+        return ResourceSecrets.reveal(text, this::text);
+    }
+
+    private String text(String path) {
+        return files.read(path).orElse("");
+    }
+}

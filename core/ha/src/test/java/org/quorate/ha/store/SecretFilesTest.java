@@ -1,0 +1,228 @@
+package org.quorate.ha.store;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.ha.HaException;
+import org.quorate.ha.config.RequestedState;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.ResourceSecrets;
+import org.quorate.ha.config.Section;
+import org.quorate.ha.config.SectionFile;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.fake.FakeCluster;
+
+/** The nodes n1 to n3 run this release. The absent n4 has the manager that a test gives it. */
+class SecretFilesTest {
+    private static final String FILE = SectionFormat.UNITS.path();
+    private static final String DB = "ocf:db";
+    private static final String PLAIN =
+            "# ours\nocf: db\n\tagent test:Db\n\tcheck exec:login hunter2\n\tparams word=hunter2\n\n";
+
+    private final FakeCluster cluster = FakeCluster.safe(3);
+
+    SecretFilesTest() {
+        cluster.write(Members.FILE, """
+                {"nodename": "n1", "nodelist": {"n1": {"online": 1}, "n2": {"online": 1}, "n3": {"online": 1}, "n4": {}}}""");
+        cluster.write(FILE, PLAIN);
+    }
+
+    private void lastManagerOfN4HadLevel(int features) {
+        cluster.write(PveStore.lrmStatusPath("n4"), """
+                {"timestamp": 1, "quorate": {"guard": "released", "features": %d}}""".formatted(features));
+    }
+
+    private String text(String path) {
+        return cluster.read(path).orElse("");
+    }
+
+    private String publicText() {
+        return text(FILE) + text(SecretFiles.COPY);
+    }
+
+    private List<String> secretPaths() {
+        return ResourceSecrets.references(text(FILE)).stream()
+                .map(ResourceSecrets::pathOf)
+                .toList();
+    }
+
+    private Resource db() {
+        return requireNonNull(cluster.store().readResources().bySid().get(DB));
+    }
+
+    private void change(UnaryOperator<Section> edit) {
+        PveStore store = cluster.store();
+        SectionFile file = store.read(SectionFormat.UNITS);
+        store.write(file.with(edit.apply(file.get(DB).orElseThrow())));
+    }
+
+    private void place(boolean isMaster) {
+        PveStore store = cluster.store();
+        SectionFile _ = store.read(SectionFormat.UNITS);
+        store.placeSecrets(isMaster);
+    }
+
+    private int starts() {
+        return cluster.node("n1").starts + cluster.node("n2").starts + cluster.node("n3").starts;
+    }
+
+    @Test
+    void theSecretsMoveWithTheLastUpgradeAndBackForAnOlderNodeWithoutARestart() {
+        Resource defined = db();
+        lastManagerOfN4HadLevel(1);
+        cluster.run(60);
+        assertThat(text(FILE)).isEqualTo(PLAIN);
+        assertThat(text(SecretFiles.COPY)).contains("hunter2");
+
+        cluster.afterWrite = () -> assertThat(db()).isEqualTo(defined);
+        lastManagerOfN4HadLevel(2);
+        cluster.run(30);
+        List<String> paths = secretPaths();
+        assertThat(publicText()).contains("# ours").doesNotContain("hunter2");
+        assertThat(paths).map(this::text).containsExactly("exec:login hunter2\n", "word=hunter2\n");
+
+        lastManagerOfN4HadLevel(1);
+        cluster.run(30);
+        assertThat(text(FILE)).isEqualTo(PLAIN);
+        assertThat(text(SecretFiles.COPY)).doesNotContain("private:");
+        assertThat(paths).map(this::text).containsOnly("");
+        assertThat(cluster.log).anyMatch(line -> line.contains("www-data can read") && line.contains("'n4'"));
+        assertThat(cluster.runningOn(DB)).hasSize(1);
+        assertThat(starts()).isOne();
+    }
+
+    @Test
+    void aNodeThatIsNotMasterOnlyReveals() {
+        place(false);
+        assertThat(text(FILE)).isEqualTo(PLAIN);
+        place(true);
+        assertThat(text(FILE)).doesNotContain("hunter2");
+        lastManagerOfN4HadLevel(1);
+        place(false);
+        assertThat(text(FILE)).isEqualTo(PLAIN);
+    }
+
+    @Test
+    void anAnnouncedDowngradeRevealsThemForTenMinutes() {
+        // The times of the fake's files count from the start of the test.
+        long offset = -cluster.node("n1").epochSeconds() + 1000;
+        List.of("n1", "n2", "n3").forEach(node -> cluster.node(node).wallClockOffsetSeconds = offset);
+        cluster.run(30);
+        cluster.write("ha/downgrade", "");
+        cluster.run(590);
+        assertThat(text(FILE)).isEqualTo(PLAIN);
+        cluster.run(30);
+        assertThat(publicText()).doesNotContain("hunter2");
+    }
+
+    @Test
+    void aCommandNeverWritesASecretInTheClearAndDeletesTheOldOne() {
+        cluster.run(30);
+        List<String> former = secretPaths();
+        List<Map<String, String>> seen = new ArrayList<>();
+        cluster.afterWrite = () -> {
+            assertThat(publicText()).doesNotContain("word=", "hunter2");
+            seen.add(db().options().parameters());
+        };
+        change(section -> section.with("params", "word=other"));
+
+        assertThat(seen).startsWith(Map.of("word", "hunter2")).endsWith(Map.of("word", "other"));
+        assertThat(former).map(this::text).containsExactly("exec:login hunter2\n", "");
+
+        cluster.afterWrite = () -> {};
+        List<String> last = secretPaths();
+        PveStore store = cluster.store();
+        store.write(store.read(SectionFormat.UNITS).without(DB));
+        assertThat(last).hasSize(2).map(this::text).containsOnly("");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void aMoveThatFailsAfterAnyWriteLosesNothingAndIsFinishedLater(int writes) {
+        Resource defined = db();
+        cluster.write(SecretFiles.COPY, PLAIN);
+        int last = cluster.writes + writes;
+        cluster.afterWrite = () -> HaException.require(cluster.writes != last, "the power has failed");
+        assertThatThrownBy(() -> place(true)).hasMessage("the power has failed");
+        assertThat(db()).isEqualTo(defined);
+
+        place(true);
+        assertThat(db()).isEqualTo(defined);
+        assertThat(publicText()).doesNotContain("hunter2");
+    }
+
+    @Test
+    void anEditDuringTheMoveIsKept() {
+        String edited = PLAIN + "ip: 192.0.2.1\n";
+        cluster.afterWrite = () -> {
+            cluster.afterWrite = () -> {};
+            cluster.write(FILE, edited);
+        };
+        assertThatThrownBy(() -> place(true)).hasMessageContaining("just been changed");
+        assertThat(text(FILE)).isEqualTo(edited);
+    }
+
+    @Test
+    void aFileThatIsDeployedAgainGetsTheSameReferences() {
+        cluster.run(30);
+        String concealed = text(FILE);
+        cluster.write(FILE, PLAIN);
+        cluster.run(30);
+        assertThat(text(FILE)).isEqualTo(concealed).doesNotContain("hunter2");
+    }
+
+    @Test
+    void aSectionThatIsCutOutAndPastedBackStillHasItsSecrets() {
+        Resource defined = db();
+        cluster.run(30);
+        String concealed = text(FILE);
+        cluster.write(FILE, "ip: 192.0.2.1\n");
+        cluster.run(30);
+        cluster.request("ip:192.0.2.1", RequestedState.STOPPED);
+        cluster.write(FILE, concealed);
+        assertThat(db()).isEqualTo(defined);
+    }
+
+    @Test
+    void aDamagedSectionKeepsItsSecretsPrivateAndInEffect() {
+        Resource defined = db();
+        cluster.run(30);
+        cluster.write(FILE, "ocf: db\n\tagnet test:Db\n");
+        cluster.run(30);
+        assertThat(db()).isEqualTo(defined);
+        assertThat(publicText()).doesNotContain("hunter2");
+    }
+
+    @Test
+    void aResourceNeverStartsWithoutItsSecret() {
+        place(true);
+        cluster.write(secretPaths().getLast(), "");
+        cluster.run(60);
+        assertThat(db().isDefined()).isFalse();
+        assertThat(starts()).isZero();
+        assertThat(cluster.log).anyMatch(line -> line.contains(secretPaths().getLast() + " does not supply it"));
+    }
+
+    @Test
+    void aDamagedStatusNeitherBlocksAStopNorRevealsAnything() {
+        place(true);
+        cluster.write(PveStore.lrmStatusPath("n4"), "{");
+        cluster.request(DB, RequestedState.STOPPED);
+        assertThat(text(FILE)).contains("state stopped").doesNotContain("hunter2");
+    }
+
+    @Test
+    void theDigestSaysNothingAboutASecret() {
+        place(true);
+        assertThat(cluster.store().read(SectionFormat.UNITS).digest())
+                .isEqualTo(SectionFormat.UNITS.parse(text(FILE), _ -> {}).digest());
+    }
+}
