@@ -199,7 +199,7 @@ public final class HaFixture {
         return result.err();
     }
 
-    private HaHost host() {
+    HaHost host() {
         HostClock clock = new HostClock() {
             @Override
             public Instant instant() {

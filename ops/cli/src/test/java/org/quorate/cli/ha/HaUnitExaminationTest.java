@@ -37,6 +37,7 @@ class HaUnitExaminationTest {
         cluster.units = (_, _) -> Optional.of(new UnitReport(
                 true,
                 false,
+                false,
                 new Confinement(Confinement.Level.CONFINED, "it is"),
                 List.of(),
                 Map.of(),
@@ -99,6 +100,7 @@ class HaUnitExaminationTest {
         return Optional.of(new UnitReport(
                 true,
                 true,
+                false,
                 new Confinement(level, "it is " + level),
                 List.of(),
                 sharedParts,

@@ -5,6 +5,7 @@ import org.quorate.ha.config.HealthCheck;
 import org.quorate.ha.config.PropertyValues;
 import org.quorate.management.OperationException;
 import org.quorate.management.ValidatedParameters;
+import org.quorate.management.ha.HaOperations;
 import org.quorate.management.ha.HaRequest;
 
 /**
@@ -30,17 +31,12 @@ final class HaPermissions {
         List<String> deleted = PropertyValues.list(parameters.text("delete"));
         for (String property : ROOT_PROPERTIES) {
             if (parameters.has(property) || deleted.contains(property)) {
-                throw refusal("change '" + property + "'");
+                throw HaOperations.onlyRootCan("change '" + property + "'");
             }
         }
         if (parameters.has("check")
                 && HealthCheck.parse(parameters.text("check").strip()) instanceof HealthCheck.Command) {
-            throw refusal("set a check that runs a command");
+            throw HaOperations.onlyRootCan("set a check that runs a command");
         }
-    }
-
-    private static OperationException refusal(String action) {
-        return new OperationException(
-                OperationException.Kind.FORBIDDEN, "Permission check failed (only root@pam can " + action + ')');
     }
 }

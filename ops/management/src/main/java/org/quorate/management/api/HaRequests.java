@@ -3,9 +3,11 @@ package org.quorate.management.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.quorate.base.IpAddress;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.ResourceSecrets;
 import org.quorate.host.ManageableUnit;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -56,6 +58,12 @@ final class HaRequests {
                 AccessLevel.ROOT,
                 ParameterSchema.NONE.required("address", ParameterFormat.IP),
                 (parameters, _) -> new AddressReports(managedHost).answer(IpAddress.of(parameters.text("address"))));
+        table.add(
+                "GET " + AddressReports.OWNERS_PATH,
+                RequestSummary.object("Who has an address, as far as this node can find out"),
+                AccessLevel.ROOT,
+                ParameterSchema.NONE.required("address", ParameterFormat.IP),
+                (parameters, _) -> new AddressReports(managedHost).probe(IpAddress.of(parameters.text("address"))));
         for (HaRequest request : HaRequest.values()) {
             // Monitors poll the queries, and would repeat each warning about a file in the journal forever.
             HaOperations operations = new HaOperations(HaHost.of(managedHost), request.isChange() ? log : _ -> {});
@@ -64,7 +72,7 @@ final class HaRequests {
                     request.summary(),
                     HaPermissions.levelOf(request),
                     Durability.NONE,
-                    withBareNames(request.schema()),
+                    withBareNames(request == HaRequest.SET_RESOURCE ? withMasks(request.schema()) : request.schema()),
                     (parameters, user) -> run(operations, request, parameters, user));
         }
     }
@@ -73,15 +81,33 @@ final class HaRequests {
             throws OperationException {
         Map<String, String> values = parameters.matching(".*");
         values.computeIfPresent("sid", (_, sid) -> withType(sid));
-        if (!request.isChange() || user.equals(LoginTickets.ROOT)) {
+        ResourceSecrets.KEYS.forEach(key -> values.remove(key, ResourceSecrets.MASK));
+        if (user.equals(LoginTickets.ROOT)) {
             return operations.run(request, values);
         }
-        HaPermissions.requireUnprivileged(parameters);
-        JsonNode answer = operations.run(request, values);
+        if (!request.isChange()) {
+            return operations.withoutRoot().run(request, values);
+        }
+        HaPermissions.requireUnprivileged(request.check(values));
+        JsonNode answer = operations.withoutRoot().run(request, values);
         // The other values may be long or secret.
         managedHost.logToCluster(
                 user + " requested " + request.route() + ' ' + parameters.matching("sid|node|rule|group|state"), log);
         return answer;
+    }
+
+    /** A client such as Ansible sends back what it has read, so in an update the mask of a secret stands for the present value. */
+    private static ParameterSchema withMasks(ParameterSchema schema) {
+        ParameterSchema lenient = schema;
+        for (String key : ResourceSecrets.KEYS) {
+            ParameterFormat format = Objects.requireNonNull(schema.formats().get(key));
+            lenient = lenient.optional(
+                    key,
+                    ParameterFormat.described(
+                            format.jsonSchema(),
+                            (name, value) -> value.equals(ResourceSecrets.MASK) ? null : format.validate(name, value)));
+        }
+        return lenient;
     }
 
     private static ParameterSchema withBareNames(ParameterSchema schema) {

@@ -43,10 +43,14 @@ final class HaFiles {
     final PveStore store;
     final ClusterMembers members;
 
+    /** Whether the caller is root. Any other sees no secrets, and chooses nothing that root runs. */
+    final boolean isRoot;
+
     private final HaHost host;
     private final OperatorConsole console;
 
-    HaFiles(HaHost host, OperatorConsole console) {
+    private HaFiles(HaHost host, OperatorConsole console, boolean isRoot) {
+        this.isRoot = isRoot;
         this.host = host;
         this.console = console;
         this.members = ClusterMembers.read(host.files());
@@ -55,13 +59,27 @@ final class HaFiles {
 
     /** Runs a query on the present files, and turns its failure into a message for the operator. */
     static <T> T query(HaHost host, OperatorConsole console, Function<HaFiles, T> work) throws OperationException {
+        return query(host, console, true, work);
+    }
+
+    static <T> T query(HaHost host, OperatorConsole console, boolean isRoot, Function<HaFiles, T> work)
+            throws OperationException {
         try {
-            return work.apply(new HaFiles(host, console));
+            return work.apply(new HaFiles(host, console, isRoot));
         } catch (HaException e) {
+            if (e.getCause() instanceof OperationException refusal
+                    && refusal.kind() == OperationException.Kind.FORBIDDEN) {
+                throw refusal;
+            }
             throw new OperationException(codeOf(e), String.valueOf(e.getMessage()));
         } catch (UncheckedIOException e) {
             throw OperationException.of(e);
         }
+    }
+
+    /** Returns the failure that {@link #query} reports as a lack of permission. */
+    static HaException onlyRootCan(String action) {
+        return new HaException(action, HaOperations.onlyRootCan(action));
     }
 
     private static OperationException.Code codeOf(Throwable failure) {

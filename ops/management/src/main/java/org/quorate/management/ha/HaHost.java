@@ -61,6 +61,11 @@ public record HaHost(
     public interface AddressExaminer {
         /** Returns whether the node has the address, and no other one in its subnet. */
         boolean isOnlyInSubnet(String node, IpAddress address) throws IOException;
+
+        /** Returns who has the address, as far as the node can find out. */
+        default AddressReports.Owners ownersOf(String node, IpAddress address) throws IOException {
+            throw new IOException("it has no network of its own");
+        }
     }
 
     /** Returns the host of a real node. */
@@ -75,7 +80,7 @@ public record HaHost(
                 machine.ring()::members,
                 new LinuxHaAgents(),
                 new UnitReports(machine)::of,
-                new AddressReports(machine)::isOnlyInSubnet,
+                new AddressReports(machine),
                 () -> bootIdOf(machine));
     }
 

@@ -28,11 +28,28 @@ public final class HaOperations {
 
     private final HaHost host;
     private final OperatorConsole console;
+    private final boolean isRoot;
 
-    /** Creates the operations. The console receives warnings about lines of the files that are ignored. */
+    /** Creates the operations for root. The console receives warnings about lines of the files that are ignored. */
     public HaOperations(HaHost host, OperatorConsole console) {
+        this(host, console, true);
+    }
+
+    private HaOperations(HaHost host, OperatorConsole console, boolean isRoot) {
         this.host = host;
         this.console = console;
+        this.isRoot = isRoot;
+    }
+
+    /** Returns the operations for a caller who sees no secrets, and may add only instances that root has set up and unused addresses. */
+    public HaOperations withoutRoot() {
+        return new HaOperations(host, console, false);
+    }
+
+    /** Returns the refusal of an action, such as {@code change 'agent'}, for a caller other than root. */
+    public static OperationException onlyRootCan(String action) {
+        return new OperationException(
+                OperationException.Kind.FORBIDDEN, "Permission check failed (only root@pam can " + action + ')');
     }
 
     /**
@@ -65,7 +82,7 @@ public final class HaOperations {
     /** Runs an operation as a step of a command that syncs at its end. */
     JsonNode runWithoutSync(HaRequest request, Map<String, String> parameters) throws OperationException {
         ValidatedParameters valid = request.check(parameters);
-        return HaFiles.query(host, console, files -> {
+        return HaFiles.query(host, console, isRoot, files -> {
             if (request.isChange()) {
                 return change(request, valid, files);
             }
@@ -88,7 +105,8 @@ public final class HaOperations {
                 host.units(),
                 host.addresses(),
                 host.bootId());
-        return new DryRun(new HaOperations(inMemory, console).runWithoutSync(request, parameters), files.written());
+        return new DryRun(
+                new HaOperations(inMemory, console, isRoot).runWithoutSync(request, parameters), files.written());
     }
 
     /** Returns the full id of the service that the parameters name, which may be by a guest's number. */

@@ -6,6 +6,7 @@ import org.quorate.ha.OnIsolation;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.HealthCheck;
 import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.ResourceSecrets;
 import org.quorate.ha.config.ServiceOptions;
 import org.quorate.ha.config.StartOrder;
 import org.quorate.ha.status.JobResult;
@@ -48,7 +49,7 @@ record OptionsExplanation(HaSnapshot snapshot, Resource resource) {
     }
 
     /** Returns a sentence for each option that has an effect. */
-    List<String> sentences() {
+    List<String> sentences(boolean showsSecrets) {
         ServiceOptions options = resource.options();
         List<String> sentences = new ArrayList<>();
         if (!options.after().isEmpty()) {
@@ -56,7 +57,8 @@ record OptionsExplanation(HaSnapshot snapshot, Resource resource) {
         }
         HealthCheck check = options.check();
         if (check != null) {
-            sentences.add("Its check is that " + condition(check) + " within " + options.checkSeconds() + " s. It has "
+            sentences.add("Its check is that " + condition(check, showsSecrets) + " within " + options.checkSeconds()
+                    + " s. It has "
                     + options.readySeconds() + " s to pass after a start, and has failed after "
                     + options.checkFailures()
                     + " missed in a row.");
@@ -75,11 +77,12 @@ record OptionsExplanation(HaSnapshot snapshot, Resource resource) {
         return sentences;
     }
 
-    private static String condition(HealthCheck check) {
+    private static String condition(HealthCheck check, boolean showsSecrets) {
         return switch (check) {
-            case HealthCheck.Command command -> "'" + command.line() + "' succeeds";
+            case HealthCheck.Command command -> (showsSecrets ? "'" + command.line() + "'" : "a command") + " succeeds";
             case HealthCheck.Tcp tcp -> "port " + tcp.port() + " of " + tcp.host() + " accepts a connection";
-            case HealthCheck.Http http -> http.url() + " answers";
+            case HealthCheck.Http http ->
+                (showsSecrets || !ResourceSecrets.isSecret("check", http.url()) ? http.url() : "a URL") + " answers";
         };
     }
 

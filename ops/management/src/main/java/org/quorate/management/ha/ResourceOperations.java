@@ -8,10 +8,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.base.IpAddress;
 import org.quorate.ha.HaException;
+import org.quorate.ha.ResourceOption;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.PropertyValues;
 import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.ResourceSecrets;
 import org.quorate.ha.config.Resources;
 import org.quorate.ha.config.Rule;
 import org.quorate.ha.config.Section;
@@ -26,6 +29,8 @@ import org.quorate.management.ValidatedParameters;
 record ResourceOperations(HaFiles files, HaHost host) {
     /** The type of the section of quorate.cfg that has what Proxmox would delete from a guest's own section. */
     private static final String GUEST = "guest";
+
+    private static final String ADD_FAILED = "create resource failed: ";
 
     /** Returns the resources of a type, or all if the type is empty. */
     List<ObjectNode> list(String type) {
@@ -54,10 +59,14 @@ record ResourceOperations(HaFiles files, HaHost host) {
         return file.get(sid).orElseThrow(() -> new HaException("no such resource '" + sid + "'"));
     }
 
-    private static ObjectNode json(
-            SectionFile file, Section section, SectionFile groups, Map<String, Section> guestOptions) {
+    private ObjectNode json(SectionFile file, Section section, SectionFile groups, Map<String, Section> guestOptions) {
         Section shown = groups.sections().isEmpty() ? section.without("group") : section;
         ObjectNode json = Sections.json(file, shown, "sid");
+        shown.properties().forEach((key, value) -> {
+            if (!files.isRoot && ResourceSecrets.isSecret(key, value)) {
+                json.put(key, ResourceSecrets.MASK);
+            }
+        });
         if (file.format() == SectionFormat.RESOURCES) {
             guestOptions
                     .getOrDefault(section.id(), Section.of(GUEST, section.id()))
@@ -85,6 +94,9 @@ record ResourceOperations(HaFiles files, HaHost host) {
             checkGuest(sid);
         }
         checks.checkProperties(sid, parameters);
+        if (!files.isRoot) {
+            requireAddableWithoutRoot(sid, parameters.text("interface").strip());
+        }
         if (files.store.readResources().bySid().isEmpty()
                 && !files.store.readFenceTopologies().containsKey(files.members.localNode())) {
             host.watchdogProblem().get().ifPresent(problem -> {
@@ -93,17 +105,40 @@ record ResourceOperations(HaFiles files, HaHost host) {
             });
         }
         UnitChecks.Verdict verdict = examine(sid, parameters, true);
-        files.change("create resource failed: ", () -> {
+        files.change(ADD_FAILED, () -> {
             SectionFile file = files.store.read(SectionFormat.ofService(sid));
-            if (file.get(sid).isPresent()) {
-                throw new HaException("resource ID '" + sid + "' already defined");
-            }
+            HaException.require(file.get(sid).isEmpty(), alreadyDefined(sid));
             files.store
                     .readResources()
                     .requireRoomFor(sid, files.members.presence().keySet());
             write(file, Section.of(ServiceIds.type(sid), ServiceIds.name(sid)), parameters, verdict);
         });
         verdict.notes().forEach(console::warn);
+        warnOfExposure(parameters, console);
+    }
+
+    /** This applies in every state, because a later request can start a resource that was added as ignored. */
+    private void requireAddableWithoutRoot(String sid, String device) {
+        // An address that HA runs already is not reported as that of another machine.
+        HaException.require(
+                files.store.read(SectionFormat.ofService(sid)).get(sid).isEmpty(), ADD_FAILED + alreadyDefined(sid));
+        if (ServiceIds.isUnit(sid)) {
+            new UnitChecks(files, host).requireSetUpByRoot(sid);
+        } else if (ServiceIds.isAddress(sid)) {
+            new ServiceChecks(files, host).requireUnused(IpAddress.of(ServiceIds.name(sid)), device);
+        }
+    }
+
+    private static String alreadyDefined(String sid) {
+        return "resource ID '" + sid + "' already defined";
+    }
+
+    private void warnOfExposure(ValidatedParameters parameters, OperatorConsole console) {
+        if (ResourceSecrets.KEYS.stream()
+                .anyMatch(key ->
+                        ResourceSecrets.isSecret(key, parameters.text(key).strip()))) {
+            files.store.exposureOfSecrets().ifPresent(console::warn);
+        }
     }
 
     /** Examines a unit that comes under HA or gets another containment. That takes too long to hold the lock meanwhile. */
@@ -215,6 +250,9 @@ record ResourceOperations(HaFiles files, HaHost host) {
         if (parameters.text("state").equals("ignored")) {
             files.requireReleasable(sid::equals);
         }
+        if (!files.isRoot && ServiceIds.isAddress(sid)) {
+            requireUnusedOnNewInterface(sid, parameters);
+        }
         UnitChecks.Verdict verdict = examine(sid, parameters, false);
         files.change("update resources config failed: ", () -> {
             SectionFile file = files.store.read(SectionFormat.ofService(sid));
@@ -222,6 +260,16 @@ record ResourceOperations(HaFiles files, HaHost host) {
             write(file, find(file, sid), parameters, verdict);
         });
         verdict.notes().forEach(console::warn);
+        warnOfExposure(parameters, console);
+    }
+
+    /** An address that is free in one network may belong to a machine in another. */
+    private void requireUnusedOnNewInterface(String sid, ValidatedParameters parameters) {
+        Section former = find(files.store.read(SectionFormat.UNITS), sid);
+        String device = Sections.updated(former, parameters).value(ResourceOption.INTERFACE);
+        if (!device.equals(former.value(ResourceOption.INTERFACE))) {
+            new ServiceChecks(files, host).requireUnused(IpAddress.of(ServiceIds.name(sid)), device);
+        }
     }
 
     void remove(ValidatedParameters parameters) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.base.IpAddress;
@@ -130,6 +131,43 @@ record ServiceChecks(HaFiles files, HaHost host) {
         } catch (IOException e) {
             console.warn("Make sure that " + address + " does not belong to " + node + ", which could not be asked: "
                     + e.getMessage());
+        }
+    }
+
+    /**
+     * Refuses an address unless the nodes show that no machine has it. A node that took the address of the gateway or of a storage server
+     * would get its traffic. One outside the interface's subnets may belong to a machine behind a router, which no probe reaches.
+     *
+     * @param device the interface, or empty for the one whose subnet has the address
+     */
+    void requireUnused(IpAddress address, String device) {
+        String action = "use the address " + address + ", because ";
+        boolean isProbed = false;
+        for (Map.Entry<String, Boolean> member : files.members.presence().entrySet()) {
+            String node = member.getKey();
+            if (!member.getValue()) {
+                throw HaFiles.onlyRootCan(action + "the absent node '" + node + "' may have it");
+            }
+            AddressReports.Owners report;
+            try {
+                report = host.addresses().ownersOf(node, address);
+            } catch (IOException e) {
+                throw HaFiles.onlyRootCan(action + "node '" + node + "' cannot find out who has it: " + e.getMessage());
+            }
+            if (!report.owners().isEmpty()) {
+                throw HaFiles.onlyRootCan(action + report.owners().getFirst() + " has it");
+            }
+            if (report.others().contains(device)) {
+                throw HaFiles.onlyRootCan(action + "it is in no subnet of " + device + " on node '" + node
+                        + "', and may belong to a machine elsewhere");
+            }
+            isProbed |= device.isEmpty()
+                    ? !report.probed().isEmpty()
+                    : report.probed().contains(device);
+        }
+        if (!isProbed) {
+            throw HaFiles.onlyRootCan(action + "it is in no subnet of " + (device.isEmpty() ? "the nodes" : device)
+                    + ", and may belong to a machine elsewhere");
         }
     }
 

@@ -24,6 +24,7 @@ final class ServiceExplanation {
     private final HaSnapshot snapshot;
     private final HaStatusEntries entries;
     private final String sid;
+    private final boolean showsSecrets;
     private final PlacementExplanation placement;
     private final List<String> reasons = new ArrayList<>();
 
@@ -31,6 +32,7 @@ final class ServiceExplanation {
         this.snapshot = files.snapshot();
         this.entries = new HaStatusEntries(snapshot);
         this.sid = sid;
+        this.showsSecrets = files.isRoot;
         this.placement = new PlacementExplanation(files, snapshot, sid);
     }
 
@@ -52,7 +54,7 @@ final class ServiceExplanation {
                 .put("summary", sid + ' ' + summary(resource) + '.');
         ArrayNode nodes = ApiJson.MAPPER.createArrayNode();
         if (resource != null && resource.isManaged()) {
-            reasons.addAll(new OptionsExplanation(snapshot, resource).sentences());
+            reasons.addAll(new OptionsExplanation(snapshot, resource).sentences(showsSecrets));
             reasons.addAll(placement.rules());
             placement
                     .verdicts()

@@ -77,6 +77,33 @@ record UnitChecks(HaFiles files, HaHost host) {
         return new Verdict(confinement.level().delegates(), notes);
     }
 
+    /**
+     * Refuses an instance that root has set up on no node. Its name is an argument of what root runs, such as the URL of a pod. A node that
+     * does not answer, or has an older release, vouches for nothing.
+     */
+    void requireSetUpByRoot(String sid) {
+        String unit = ServiceIds.name(sid);
+        if (!unit.contains("@")) {
+            return;
+        }
+        StringBuilder unasked = new StringBuilder();
+        for (String node : nodes(true)) {
+            try {
+                if (host.units().examine(node, unit).filter(UnitReport::isSetUp).isPresent()) {
+                    return;
+                }
+            } catch (IOException e) {
+                unasked.append("; ")
+                        .append(node)
+                        .append(" could not be asked: ")
+                        .append(e.getMessage());
+            }
+        }
+        throw HaFiles.onlyRootCan(
+                "add '" + sid + "', because no online node with this release reports that this instance is enabled,"
+                        + " runs, or has a unit file or a drop-in of its own" + unasked);
+    }
+
     private static Optional<String> listUnits(
             Collection<UnitReport> reports, Function<UnitReport, List<String>> units) {
         return Optional.of(reports.stream()

@@ -67,6 +67,7 @@ public record UnitReports(ManagedHost machine) {
         ObjectNode json = ApiJson.object()
                 .put("installed", report.installed())
                 .put("starts-at-boot", report.startsAtBoot())
+                .put("set-up", report.isSetUp())
                 .put("confinement", report.confinement().level().name().toLowerCase(Locale.ROOT))
                 .put("reason", report.confinement().reason());
         report.parts().forEach(json.putArray("parts")::add);
@@ -88,6 +89,7 @@ public record UnitReports(ManagedHost machine) {
         return Optional.of(new UnitReport(
                 json.path("installed").asBoolean(),
                 json.path("starts-at-boot").asBoolean(),
+                json.path("set-up").asBoolean(),
                 new Confinement(level, json.path("reason").asText()),
                 json.path("parts").valueStream().map(JsonNode::asText).toList(),
                 ApiJson.texts(json.path("shared-parts")),

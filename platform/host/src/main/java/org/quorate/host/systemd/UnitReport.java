@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * What one node finds out about a unit that is to become an HA resource.
  *
  * @param startsAtBoot whether the unit is enabled, or another unit starts it
+ * @param isSetUp whether it is an instance of a template, and root has enabled, configured or started this very instance
  * @param parts the units that are managed with it
  * @param sharedParts those among them that another managed unit needs too, each with that unit
  * @param dependents the services that a regular stop of the unit ends, but that HA neither manages nor contains
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 public record UnitReport(
         boolean installed,
         boolean startsAtBoot,
+        boolean isSetUp,
         Confinement confinement,
         List<String> parts,
         Map<String, String> sharedParts,
@@ -69,11 +71,34 @@ public record UnitReport(
                 family.unit().isLoaded(),
                 family.unit().isEnabled()
                         || !ids(family.members()).containsAll(family.unit().pulledBy()),
+                isSetUp(systemctl, unit),
                 Confinement.weakest(confinements.values()),
                 ids(family.parts()),
                 sharedParts,
                 dependents(family, families.values()),
                 hazards);
+    }
+
+    /**
+     * systemd loads an instance for any name, so being loaded proves nothing. Nor does being wanted by another unit, because the query
+     * itself loads the instances of the same name that this one wants, and these may want it in turn. The drop-ins of the manager and
+     * the guard are not root's word either.
+     */
+    static boolean isSetUp(Systemctl systemctl, String unit) throws IOException {
+        if (!unit.contains("@")) {
+            return false;
+        }
+        UnitProperties instance = Objects.requireNonNull(UnitProperties.query(
+                        systemctl,
+                        Systemctl.ANSWER_TIME,
+                        "ActiveState,UnitFileState,FragmentPath,DropInPaths",
+                        List.of(unit))
+                .get(unit));
+        return instance.get("ActiveState").equals("active")
+                || instance.get("UnitFileState").startsWith("enabled")
+                || instance.get("FragmentPath").endsWith('/' + unit)
+                || instance.members("DropInPaths")
+                        .anyMatch(file -> file.contains('/' + unit + ".d/") && !file.contains("/zz-quorate-"));
     }
 
     private static List<String> dependents(UnitFamily family, Collection<UnitFamily> others) {

@@ -72,6 +72,26 @@ class UnitReportTest {
         assertThat(report().hazards()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            UnitFileState=enabled                                                | true
+            UnitFileState=enabled-runtime                                        | true
+            ActiveState=active                                                   | true
+            FragmentPath=/etc/systemd/system/nap@1.service                       | true
+            DropInPaths=/etc/systemd/system/nap@1.service.d/a.conf               | true
+            UnitFileState=static                                                 | false
+            UnitFileState=indirect                                               | false
+            ActiveState=failed                                                   | false
+            WantedBy=other@1.service                                             | false
+            FragmentPath=/etc/systemd/system/nap@.service                        | false
+            DropInPaths=/etc/systemd/system/nap@.service.d/a.conf                | false
+            DropInPaths=/etc/systemd/system/nap@1.service.d/zz-quorate-ha.conf   | false
+            """)
+    void onlyWhatNamesTheInstanceShowsThatRootHasSetItUp(String property, boolean isSetUp) throws IOException {
+        assertThat(UnitReport.isSetUp((_, _) -> Optional.of("Id=nap@1.service\n" + property), "nap@1.service"))
+                .isEqualTo(isSetUp);
+    }
+
     @Test
     void apachesScriptIsConfinedOnlyIfItStartsTheServerItself() throws IOException {
         write("usr/sbin/apachectl", "#!/bin/sh\n[ -n \"$APACHE_STARTED_BY_SYSTEMD\" ] || systemctl start apache2\n");
