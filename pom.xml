@@ -70,7 +70,7 @@
     <jetty.version>12.1.15</jetty.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <aircompressor.version>2.0.2</aircompressor.version>
+    <aircompressor.version>2.0.3</aircompressor.version>
     <xz.version>1.12</xz.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <sqlite-jdbc.version>3.53.4.0</sqlite-jdbc.version>
