@@ -1,5 +1,6 @@
 /** The HTTPS service on port 8006. */
-module org.quorate.agent {
+// The module is open because Jackson binds its records by reflection.
+open module org.quorate.agent {
     requires org.quorate.host;
     requires org.quorate.base;
     requires org.quorate.posix;
@@ -14,10 +15,4 @@ module org.quorate.agent {
     exports org.quorate.agent;
     exports org.quorate.agent.alerts;
     exports org.quorate.agent.alerts.linux;
-
-    // Jackson serializes records by reflection.
-    opens org.quorate.agent.alerts.linux to
-            com.fasterxml.jackson.databind;
-    opens org.quorate.agent.dashboard to
-            com.fasterxml.jackson.databind;
 }

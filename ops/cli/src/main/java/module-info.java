@@ -1,5 +1,6 @@
 /** The {@code quorate} and {@code pvecm} command lines. */
-module org.quorate.cli {
+// The module is open because picocli sets the annotated fields of the commands by reflection.
+open module org.quorate.cli {
     requires org.quorate.ha.daemons;
     requires org.quorate.host;
     requires org.quorate.daemon;
@@ -22,32 +23,4 @@ module org.quorate.cli {
     requires com.fasterxml.jackson.databind;
     requires org.quorate.qdevice.daemons;
     requires static transitive org.jspecify;
-
-    // picocli sets the annotated fields of the commands by reflection.
-    opens org.quorate.cli to
-            info.picocli;
-    opens org.quorate.cli.alerts to
-            info.picocli;
-    opens org.quorate.cli.command to
-            info.picocli;
-    opens org.quorate.cli.config to
-            info.picocli;
-    opens org.quorate.cli.doctor to
-            info.picocli;
-    opens org.quorate.cli.firewall to
-            info.picocli;
-    opens org.quorate.cli.fs to
-            info.picocli;
-    opens org.quorate.cli.local to
-            info.picocli;
-    opens org.quorate.cli.recording to
-            info.picocli;
-    opens org.quorate.cli.rolling to
-            info.picocli;
-    opens org.quorate.cli.simulate to
-            info.picocli;
-    opens org.quorate.cli.status to
-            info.picocli;
-    opens org.quorate.cli.selection to
-            info.picocli;
 }

@@ -1,5 +1,6 @@
 /** Diagnoses a cluster: collects facts from its nodes, runs checks on them, and builds the event log. */
-module org.quorate.diagnosis {
+// The module is open because Jackson binds its records by reflection.
+open module org.quorate.diagnosis {
     requires transitive org.quorate.base;
     requires org.quorate.ha;
     requires org.quorate.host;

@@ -2,7 +2,8 @@
  * Manages the lifecycle of a cluster: creating it, adding and removing nodes, issuing certificates and changing
  * addresses.
  */
-module org.quorate.management {
+// The module is open because Jackson binds its records by reflection.
+open module org.quorate.management {
     requires org.quorate.host;
     requires org.quorate.posix;
     requires org.quorate.knet;
