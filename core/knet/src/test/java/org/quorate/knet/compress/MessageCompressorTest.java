@@ -120,7 +120,8 @@ final class MessageCompressorTest {
     /** A match at distance 0 would copy the output onto itself, and so return bytes of the previous message (CVE-2025-67721). */
     @Test
     void anLz4MatchWithoutADistanceIsRefused() {
-        // The block has one literal, a match of 79 bytes whose distance is in the bytes 2 and 3, and eight more literals.
+        // The block has one literal, a match of 79 bytes whose distance is in the bytes 2 and 3, and eight more
+        // literals.
         byte[] block = HexFormat.of().parseHex("1f61" + "0100" + "3c" + "80" + "62".repeat(8));
         int lz4 = CompressionModel.LZ4.id();
         assertThat(messageCompressor.decompress(lz4, block, 0, block.length)).isEqualTo(88);
