@@ -83,8 +83,9 @@ public final class UnixListeners {
         for (int at = start; at < end; at += aligned(batch.getShort(at))) {
             int type = batch.getShort(at + 2);
             if (type == ATTRIBUTE_NAME) {
-                name = new String(
-                        batch.array(), at + ATTRIBUTE_BYTES, batch.getShort(at) - ATTRIBUTE_BYTES, ISO_8859_1);
+                name = ISO_8859_1
+                        .decode(batch.slice(at + ATTRIBUTE_BYTES, batch.getShort(at) - ATTRIBUTE_BYTES))
+                        .toString();
             } else if (type == ATTRIBUTE_UID) {
                 // The kernel puts the owner after the name.
                 return new Listener(name, batch.getInt(at + ATTRIBUTE_BYTES));
