@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.quorate.ha.StatusVersion;
 import org.quorate.ha.fake.FakeCluster;
@@ -22,11 +23,13 @@ import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.NodeObservation;
 import org.quorate.ha.status.OffConfirmationsJson;
 import org.quorate.ha.status.RunState;
+import org.quorate.ha.store.ConfigurationReader;
+import org.quorate.ha.store.Members;
 import org.quorate.ha.store.PveStore;
 
 /**
- * Every release must read the HA files of 994c7edf (version 1), of 0f16953c (version 2), and of the first release that numbers
- * manager_status (version 3). Never regenerate them; add a folder for a new version instead.
+ * Every release must read the HA files of 994c7edf (version 1), of 0f16953c (version 2), of the first release that numbers
+ * manager_status (version 3), and of 1.0.0 (version 4). Never regenerate them; add a folder for a new version instead.
  */
 final class StoredHaFilesTest {
     private static final Path VERSION_1 = Path.of("src/test/resources/version-1");
@@ -34,6 +37,8 @@ final class StoredHaFilesTest {
     private static final Path VERSION_2 = Path.of("src/test/resources/version-2");
 
     private static final Path VERSION_3 = Path.of("src/test/resources/version-3");
+
+    private static final Path VERSION_4 = Path.of("src/test/resources/version-4");
 
     private final FakeCluster cluster = FakeCluster.safe(3);
 
@@ -137,6 +142,41 @@ final class StoredHaFilesTest {
                 .isEqualTo(Map.of("node1", "node1-1", "node2", "node2-1"));
         assertThat(OffConfirmationsJson.format(cluster.store().readConfirmations()))
                 .isEqualTo(text);
+    }
+
+    @Test
+    void secretsInTheClearKeepTheirMeaningAndBecomePrivateWithTheLastUpgrade() throws IOException {
+        String file = SectionFormat.UNITS.path();
+        String copy = ConfigurationReader.lastGoodPath(file);
+        String text = install(VERSION_4, file);
+        for (String path : List.of(copy, "ha/last-good/term", PveStore.MANAGER_STATUS)) {
+            install(VERSION_4, path);
+        }
+        cluster.write(Members.FILE, """
+                {"nodename": "pvhp1", "nodelist": {"pvhp1": {"online": 1}, "pvhp2": {"online": 1}, "pvhp3": {"online": 0}}}""");
+        Map<String, String> statuses = new TreeMap<>();
+        for (String node : List.of("pvhp1", "pvhp2", "pvhp3")) {
+            statuses.put(node, install(VERSION_4, PveStore.lrmStatusPath(node)));
+        }
+        PveStore store = cluster.store();
+        Map<String, Resource> resources = store.readResources().bySid();
+        assertThat(requireNonNull(resources.get("ocf:login")).options().parameters())
+                .isEqualTo(Map.of("word", "Tr0ub4dor"));
+
+        statuses.forEach((node, status) -> {
+            store.placeSecrets(true);
+            assertThat(cluster.read(file)).contains(text);
+            cluster.write(PveStore.lrmStatusPath(node), status.replace("\"features\":1", "\"features\":2"));
+        });
+        store.placeSecrets(true);
+
+        assertThat(cluster.read(file))
+                .isEqualTo(cluster.read(copy))
+                .get()
+                .asString()
+                .contains("\tcheck private:", "\tparams private:")
+                .doesNotContain("Tr0ub4dor");
+        assertThat(cluster.store().readResources().bySid()).isEqualTo(resources);
     }
 
     private GuardReport guardOf(String node) {
