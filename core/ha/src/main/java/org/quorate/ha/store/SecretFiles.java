@@ -143,8 +143,7 @@ final class SecretFiles {
         long id = Math.max(
                 clock.epochSeconds() * 1000,
                 references().stream().mapToLong(ResourceSecrets::idOf).max().orElse(0) + 1);
-        while (files.modificationTime(ResourceSecrets.pathOf(ResourceSecrets.reference(id)))
-                .isPresent()) {
+        while (files.read(ResourceSecrets.pathOf(ResourceSecrets.reference(id))).isPresent()) {
             id++;
         }
         String reference = ResourceSecrets.reference(id);

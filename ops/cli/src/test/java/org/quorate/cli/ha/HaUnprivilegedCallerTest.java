@@ -152,6 +152,13 @@ class HaUnprivilegedCallerTest {
             String status = "nodes/" + node + "/lrm_status";
             cluster.write(status, cluster.read(status).replace("\"features\": 1", "\"features\": 2"));
         }
+        Map<String, String> other =
+                Map.of("sid", "ocf:other", "agent", "heartbeat:Filesystem", "params", "a=b", "check", "exec:true");
+        assertThat(new HaOperations(cluster.host(), _ -> {})
+                        .dryRun(HaRequest.ADD_RESOURCE, other)
+                        .changedFiles()
+                        .values())
+                .contains(check + "\n", "word=hunter2\n", "a=b\n", "exec:true\n");
         assertThat(cluster.run("set ocf:data --check '" + check + "'").err()).isEmpty();
         assertThat(cluster.read(UNITS)).doesNotContain("hunter2");
         assertThat(cluster.output("config")).contains("check " + check, "params word=hunter2");

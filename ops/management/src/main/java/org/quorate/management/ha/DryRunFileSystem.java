@@ -38,7 +38,7 @@ final class DryRunFileSystem implements ClusterFileSystem {
 
     @Override
     public void delete(String path) {
-        // The operations delete only their lock, which was never created.
+        // The operations delete only their lock, which was never created, and secrets to which nothing refers any more.
     }
 
     @Override
