@@ -51,20 +51,19 @@ class ArchitectureTest {
             "java\\.security\\.SecureRandom",
             "java\\.time\\.(Clock|InstantSource|ZoneId\\.systemDefault|.*\\.now\\b)"));
 
-    private static JavaClasses product;
+    static final JavaClasses PRODUCT = new ClassFileImporter()
+            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .importPackages("org.quorate");
 
     @BeforeAll
-    static void readTheProduct() {
-        product = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages("org.quorate");
-        assertThat(product.size())
+    static void requireTheProduct() {
+        assertThat(PRODUCT.size())
                 .as("classes of the product on the class path")
                 .isGreaterThan(200);
     }
 
     private static void check(ArchRule rule) {
-        rule.check(product);
+        rule.check(PRODUCT);
     }
 
     private static String[] packagesOf(Predicate<SourceModule> chosen) {
@@ -254,7 +253,7 @@ class ArchitectureTest {
         slices().matching("org.quorate.(**)")
                 .should()
                 .beFreeOfCycles()
-                .check(product.that(resideOutsideOfPackage("org.quorate.system..")));
+                .check(PRODUCT.that(resideOutsideOfPackage("org.quorate.system..")));
     }
 
     @Test
