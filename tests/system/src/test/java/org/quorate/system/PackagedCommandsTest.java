@@ -22,7 +22,7 @@ import org.quorate.system.CommandScript.Step;
  */
 @Tag("soak")
 class PackagedCommandsTest extends BootedMachinesTestBase {
-    static final List<String> SCRIPTS = List.of("standalone", "membership", "cluster", "ha");
+    static final List<String> SCRIPTS = List.of("standalone", "membership", "cluster", "rolling", "ha");
 
     private static final Pattern DEFECT =
             Pattern.compile("^\\s+at [\\w./@$]+\\(|internal error|\\b(java|com|org)\\.[\\w.]+\\w(Exception|Error)\\b"
@@ -55,8 +55,15 @@ class PackagedCommandsTest extends BootedMachinesTestBase {
     }
 
     @Test
-    @MachineTestStep(from = "threeNodes")
+    @MachineTestStep(from = "threeNodes", to = "threeNodes")
     @Order(4)
+    void rolling() throws IOException {
+        run("rolling");
+    }
+
+    @Test
+    @MachineTestStep(from = "threeNodes")
+    @Order(5)
     void ha() throws IOException {
         run("ha");
     }
