@@ -75,7 +75,7 @@ class AccessTableTest extends BootedMachinesTestBase {
         Actor outsider = new Actor(three, "", NO_TOKEN);
         found.put("An unused join token", rights(outsider));
 
-        three.output("cp /etc/corosync/authkey /root; systemctl stop corosync pve-cluster quorate-api");
+        three.output("cp /etc/corosync/authkey /root; systemctl stop quorate-ha corosync pve-cluster quorate-api");
         one.output("pvecm delnode " + three);
         found.put(
                 "A removed node",
@@ -135,7 +135,7 @@ class AccessTableTest extends BootedMachinesTestBase {
     private List<Boolean> probe(Actor actor) {
         String metrics = actor.curl(SITE + "/metrics");
         String pages = metrics + actor.curl(API + "/quorate/facts") + actor.curl(SITE + "/events | grep -m 1 ^data:");
-        String doctor = actor.run("quorate doctor --cluster || quorate doctor --cluster; quorate history");
+        String doctor = actor.run("quorate doctor --cluster --timeout 30; quorate history");
         String requests = actor.curl(Stream.of(
                         "/nodes/pvhp1/lxc/200/config",
                         "/cluster/log",
@@ -192,7 +192,6 @@ class AccessTableTest extends BootedMachinesTestBase {
                             "pvecm rotate authkey",
                             "pvecm catchup",
                             "quorate alerts test",
-                            "quorate rolling restart --yes",
                             as("nobody") + " quorate doctor --cluster")
                     .map(line -> new Actor(one, "", NO_TOKEN).run(line))
                     .reduce("", String::concat);
@@ -224,13 +223,13 @@ class AccessTableTest extends BootedMachinesTestBase {
         String addresses =
                 "for net in 0 1; do ip address %s 10.77.$net.2/24 dev $(ip -br address show to 10.77.$net.3 | cut -d@ -f1 | cut -d' ' -f1); done";
         three.output(
-                addresses.formatted("add") + "; hostname " + two
+                addresses.formatted("add") + "; echo " + two.address(0) + ' ' + two + " >>/etc/hosts; hostname " + two
                         + " && rm -rf /var/lib/pve-cluster/* /var/lib/corosync/*"
                         + " && cp /root/authkey /srv/shared/corosync.conf /etc/corosync && systemctl start pve-cluster corosync");
         one.output("ip neighbour flush all");
         three.await(isSettled);
         List<Boolean> rights = probe(outsider);
-        three.output("systemctl stop corosync pve-cluster quorate-api; " + addresses.formatted("del"));
+        three.output("systemctl stop quorate-ha corosync pve-cluster quorate-api; " + addresses.formatted("del"));
         two.plug();
         one.output("ip neighbour flush all");
         two.output("systemctl start pve-cluster corosync");

@@ -72,6 +72,7 @@ class MonitoredUpgradeTest extends HaLeaseTestBase {
     private String requestsToAnImpostor() throws IOException {
         try (Impostor impostor = new Impostor(room, two)) {
             ExternalCommand.Outcome _ = one.run("pvesh get /nodes/" + two + "/status");
+            assertThat(refused(one, "quorate rolling restart --dry-run")).contains(two.toString());
             return impostor.requests();
         }
     }

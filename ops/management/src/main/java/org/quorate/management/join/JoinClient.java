@@ -122,7 +122,8 @@ public final class JoinClient {
                     : new OperationException("401 authentication failure: "
                             + (joinToken == null
                                     ? "wrong root password for " + host
-                                    : "the join token has expired or has been used; run 'pvecm invite' again"));
+                                    : "the join token has expired or has been used, or another program than quorate-api answers at "
+                                            + host + "; run 'pvecm invite' again"));
         }
         operator.print("Login succeeded.");
         return peer;
