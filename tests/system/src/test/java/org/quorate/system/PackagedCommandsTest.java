@@ -101,8 +101,9 @@ class PackagedCommandsTest extends BootedMachinesTestBase {
     private static ExternalCommand.Outcome repeat(Step step, BootedMachine machine) {
         AtomicReference<ExternalCommand.Outcome> last = new AtomicReference<>();
         boolean _ = Deadline.slowlyPolled(WAIT).isMetBy(() -> {
-            last.set(execute(step, machine));
-            return last.get().succeeded();
+            ExternalCommand.Outcome outcome = execute(step, machine);
+            last.set(outcome);
+            return outcome.succeeded();
         });
         return Objects.requireNonNull(last.get());
     }
