@@ -143,7 +143,10 @@ public final class ResourceSecrets {
     }
 
     private static String hide(String output, Collection<String> candidates) {
+        // The value of NAME=VALUE, or the password of USER:PASSWORD, may come back in the middle of a URL.
         List<String> secrets = candidates.stream()
+                .flatMap(each -> Stream.concat(
+                        Stream.of(each), Stream.of(each.split("[=:@&?;]")).skip(1)))
                 .filter(each -> each.length() >= MIN_WORD_LENGTH
                         && !HARMLESS.matcher(each).matches())
                 .toList();

@@ -81,4 +81,14 @@ class ResourceSecretsTest {
     void anOutputLosesWhatItRepeatsOfTheArguments(String line, String output, String shown) {
         assertThat(ResourceSecrets.hide(output, new HealthCheck.Command(line))).isEqualTo(shown);
     }
+
+    @Test
+    void aValueIsHiddenInTheMiddleOfAWordToo() {
+        String output = "GET http://db/hunter22/status?key=hunter22&full=1 as admin/hunter22 has failed";
+        for (String line : List.of("KEY=hunter22 /usr/local/bin/probe", "curl -u admin:hunter22 localhost")) {
+            assertThat(ResourceSecrets.hide(output, new HealthCheck.Command(line)))
+                    .contains("has failed")
+                    .doesNotContain("hunter22");
+        }
+    }
 }
