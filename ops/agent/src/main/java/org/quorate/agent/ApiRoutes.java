@@ -219,12 +219,15 @@ final class ApiRoutes {
     private Visibility requireAccessToFacts(Exchange exchange) throws IOException {
         Visibility visibility = authenticator.visibilityOfFacts(exchange);
         if (visibility == Visibility.NOTHING) {
-            throw new OperationException(
-                    OperationException.Kind.NOT_LOGGED_IN,
-                    "No ticket, and " + RequestAuthenticator.source(exchange)
-                            + " is not the address of a cluster node");
+            throw notANode(exchange);
         }
         return visibility;
+    }
+
+    private static OperationException notANode(Exchange exchange) {
+        return new OperationException(
+                OperationException.Kind.NOT_LOGGED_IN,
+                "No ticket, and " + RequestAuthenticator.source(exchange) + " is not the address of a cluster node");
     }
 
     private byte[][] load(Exchange exchange) throws IOException {
@@ -233,9 +236,13 @@ final class ApiRoutes {
     }
 
     private byte[][] facts(Exchange exchange) throws IOException {
-        if (requireAccessToFacts(exchange) == Visibility.HEALTH
-                || Boolean.parseBoolean(exchange.header(FactsResponse.HEALTH_HEADER))) {
-            // This answer gets no proof. A relay could otherwise make a node of release 1.0 take it for all the facts.
+        String challenge = exchange.header(FactsProof.CHALLENGE_HEADER);
+        String wantsHealth = exchange.header(FactsResponse.HEALTH_HEADER);
+        if (requireAccessToFacts(exchange) == Visibility.HEALTH || Boolean.parseBoolean(wantsHealth)) {
+            // The doctor of release 1.0 would take the health for all the facts, and report what is missing as faults.
+            if (!challenge.isEmpty() && wantsHealth.isEmpty()) {
+                throw notANode(exchange);
+            }
             exchange.setHeader(FactsResponse.HEALTH_HEADER, "true");
             return health.enveloped("", "", false);
         }
@@ -243,7 +250,6 @@ final class ApiRoutes {
                 exchange.header(FactsResponse.BUDGET_HEADER),
                 exchange.header(FactsResponse.LIMIT_HEADER),
                 Boolean.parseBoolean(exchange.header(FactsResponse.ROUTINE_HEADER)));
-        String challenge = exchange.header(FactsProof.CHALLENGE_HEADER);
         if (!challenge.isEmpty()) {
             facts.proof(challenge, exchange.localAddress(), body)
                     .ifPresent(proof -> exchange.setHeader(FactsProof.PROOF_HEADER, proof));

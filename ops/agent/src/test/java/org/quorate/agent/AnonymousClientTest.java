@@ -108,4 +108,12 @@ class AnonymousClientTest {
         assertHealthOnly(request);
         assertThat(request.responseHeader(FactsResponse.HEALTH_HEADER)).isEqualTo("true");
     }
+
+    @Test
+    void theDoctorOfAnOldReleaseGetsAllFactsOrNone() throws IOException {
+        assertEverything(get(FACTS, OTHER_NODE).with(FactsProof.CHALLENGE_HEADER, "any"));
+        assertThat(service.send(get(FACTS, FakeService.STRANGER).with(FactsProof.CHALLENGE_HEADER, "any"))
+                        .status())
+                .isEqualTo(401);
+    }
 }
