@@ -71,7 +71,7 @@ final class LoginHandler {
             ticket = tickets.issue(user);
         }
         exchange.markAuthenticated();
-        log.print("successful auth for user '" + JoinToken.loggable(user) + "' from " + from);
+        log.print("successful auth for user '" + user + "' from " + from);
         return ApiJson.object()
                 .put("username", user)
                 .put("ticket", ticket)

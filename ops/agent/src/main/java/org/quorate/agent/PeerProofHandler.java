@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -105,13 +106,13 @@ final class PeerProofHandler {
             case ALERTS -> bytes(alertKey.get().stream().toList());
             case JOIN_TOKEN -> {
                 credentials.requireAnsweringTree();
-                yield bytes(JoinToken.openUsers(managedHost));
+                yield bytes(JoinToken.usersByKey(managedHost).keySet());
             }
         };
         return keys.stream().filter(kind::accepts).toList();
     }
 
-    private static List<byte[]> bytes(List<String> keys) {
+    private static List<byte[]> bytes(Collection<String> keys) {
         return keys.stream().map(key -> key.getBytes(UTF_8)).toList();
     }
 

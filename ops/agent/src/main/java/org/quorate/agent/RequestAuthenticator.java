@@ -20,6 +20,7 @@ import org.quorate.management.api.ClusterApi;
 import org.quorate.management.conf.PercentEncoding;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.peer.ProvingNodeList;
 
@@ -69,7 +70,8 @@ final class RequestAuthenticator {
             // not run as root.
             return switch (peer.get().kind()) {
                 case TICKET_KEY -> LoginTickets.ROOT;
-                case JOIN_TOKEN -> peer.get().secret();
+                case JOIN_TOKEN ->
+                    JoinToken.usersByKey(managedHost).getOrDefault(peer.get().secret(), ClusterApi.NOBODY);
                 case AUTHKEY, ALERTS -> ClusterApi.NOBODY;
             };
         }

@@ -124,13 +124,15 @@ class PeerProofTest {
     void onlyTheTicketKeyMakesTheClientRoot() throws IOException {
         String invited = JoinToken.userOf("token");
         service.put(JoinToken.DIRECTORY + "/" + invited.split("@", -1)[0], "99999999999");
+        service.put(JoinToken.KEYS + "/" + invited.split("@", -1)[0], "derived");
         assertThat(status(key(Kind.TICKET_KEY, ticketKey), ONLY_FOR_ROOT)).isEqualTo(200);
         assertThat(status(key(Kind.TICKET_KEY, ticketKey), ONLY_FOR_ROOT)).isEqualTo(200);
         assertThat(status(key(Kind.AUTHKEY, AUTHKEY), ONLY_FOR_ROOT)).isEqualTo(401);
-        assertThat(status(key(Kind.JOIN_TOKEN, invited), ONLY_FOR_ROOT)).isEqualTo(403);
-        assertThat(status(key(Kind.JOIN_TOKEN, invited), "/cluster/config/apiversion"))
+        assertThat(status(key(Kind.JOIN_TOKEN, "derived"), ONLY_FOR_ROOT)).isEqualTo(403);
+        assertThat(status(key(Kind.JOIN_TOKEN, "derived"), "/cluster/config/apiversion"))
                 .isEqualTo(200);
-        assertThat(isProven(port, key(Kind.JOIN_TOKEN, JoinToken.userOf("other"))))
+        assertThat(isProven(port, key(Kind.JOIN_TOKEN, invited)))
+                .as("the name that a log shows")
                 .isFalse();
     }
 

@@ -50,7 +50,7 @@ public final class PeerProof {
         TICKET_KEY,
         /** The key of the alert targets. */
         ALERTS,
-        /** The hash of a join token. */
+        /** The key that is derived from a join token. */
         JOIN_TOKEN;
 
         /** Returns the value for {@link #KIND_HEADER}. */

@@ -131,7 +131,7 @@ public final class NodeReconciler {
                         && certificates.needsRenewal()
                         && PendingJoin.current(managedHost).isEmpty()
                         && !JoinRecoveryLog.isPending(managedHost)
-                        && JoinToken.openUsers(managedHost).isEmpty(),
+                        && !JoinToken.isAnyOpen(managedHost),
                 () -> {
                     certificates.update(false, log);
                     log.print("renewed this node's certificate");

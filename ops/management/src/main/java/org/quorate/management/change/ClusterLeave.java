@@ -153,6 +153,7 @@ public final class ClusterLeave {
         Path own = EtcPve.NODES.resolve(name);
         dropped.addAll(List.of(
                 JoinToken.DIRECTORY,
+                JoinToken.KEYS,
                 PendingJoin.FILE,
                 QdeviceCertificateSync.SHARED,
                 EtcPve.ALERT_TARGETS,

@@ -109,7 +109,8 @@ public final class JoinClient {
         PeerApi peer;
         try {
             if (joinToken != null && joinToken.isProvable()) {
-                peer = ProvenPeerApi.asInvited(managedHost.https(), host, joinToken.fingerprint(), user);
+                peer = ProvenPeerApi.asInvited(
+                        managedHost.https(), host, joinToken.fingerprint(), joinToken.proofKey());
                 JsonNode _ = peer.call("GET", API_VERSION, Map.of());
             } else {
                 peer = managedHost

@@ -218,12 +218,12 @@ public final class JoinRecoveryLog {
     private PeerApi savedPeer() {
         JsonNode saved = json.path("peer");
         String host = saved.path("host").asText();
-        if (saved.has(ProvenPeerApi.SAVED_USER)) {
+        if (saved.has(ProvenPeerApi.SAVED_KEY)) {
             return ProvenPeerApi.asInvited(
                     managedHost.https(),
                     host,
                     saved.path("fingerprint").asText(),
-                    saved.path(ProvenPeerApi.SAVED_USER).asText());
+                    saved.path(ProvenPeerApi.SAVED_KEY).asText());
         }
         return saved.has("ticket")
                 ? managedHost

@@ -199,6 +199,7 @@ public final class ClusterCertificates {
     public void revokeLogins(OperatorConsole operator) throws IOException {
         replaceTicketKey(operator);
         files.deleteTree(JoinToken.DIRECTORY);
+        files.deleteTree(JoinToken.KEYS);
     }
 
     private void ensureTicketKeys(OperatorConsole operator) throws IOException {

@@ -6,13 +6,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
+import org.quorate.host.Hmac;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.NodeAdditionPlanner;
 import org.quorate.management.host.EtcPve;
@@ -20,7 +22,7 @@ import org.quorate.management.host.ManagedHost;
 
 /**
  * A join token, which lets one node join for a limited time without root's password. {@code /etc/pve} stores only a
- * hash of the secret, as the name of a file. That file holds the expiry time and, once the token is in use, the name of
+ * hash of the secret as the name of a file, and a key that is derived from it. That file holds the expiry time and, once the token is in use, the name of
  * the node.
  *
  * @param host the address of a member
@@ -28,6 +30,9 @@ import org.quorate.management.host.ManagedHost;
  */
 public record JoinToken(String host, String fingerprint, String secret) {
     public static final Path DIRECTORY = EtcPve.PRIVATE.resolve("invitations");
+
+    /** Has the {@link #proofKey} of each token, in a file of the same name. Release 1.0 would delete such files from {@link #DIRECTORY}. */
+    public static final Path KEYS = EtcPve.PRIVATE.resolve("invitation-keys");
 
     private static final String REALM = "@invitation";
     private static final String PREFIX = "quorate1.";
@@ -50,9 +55,11 @@ public record JoinToken(String host, String fingerprint, String secret) {
                             + "' on the new machine. That needs root's password, but no join token.");
         }
         managedHost.etcPve().requireWritable();
-        for (Path old : managedHost.files().filesBelow(DIRECTORY)) {
-            if (!isOpen(managedHost, old.getFileName() + REALM)) {
-                managedHost.files().deleteIfExists(old);
+        for (Path directory : List.of(DIRECTORY, KEYS)) {
+            for (Path old : managedHost.files().filesBelow(directory)) {
+                if (!isOpen(managedHost, old.getFileName() + REALM)) {
+                    managedHost.files().deleteIfExists(old);
+                }
             }
         }
         JoinToken joinToken = new JoinToken(
@@ -64,12 +71,18 @@ public record JoinToken(String host, String fingerprint, String secret) {
                 .write(
                         file(userOf(joinToken.secret)),
                         Long.toString(managedHost.time().instant().plus(life).getEpochSecond()));
+        managedHost.etcPve().write(keyFile(userOf(joinToken.secret)), joinToken.proofKey());
         return joinToken;
     }
 
     /** Returns whether the issuer must prove that it knows the token, before it is sent anything. */
     public boolean isProvable() {
         return secret.endsWith(PROVABLE);
+    }
+
+    /** Returns the key that both ends prove. The user name would not do, because it appears in logs. */
+    public String proofKey() {
+        return Hmac.proof(secret.getBytes(UTF_8), "join token", "");
     }
 
     /** Returns the join token as one word that needs no shell quoting. */
@@ -103,11 +116,6 @@ public record JoinToken(String host, String fingerprint, String secret) {
         return Secrets.sha256(secret.getBytes(UTF_8)) + REALM;
     }
 
-    /** Returns a user name for a log. That of a join token is cut short, because it is also the key of the token's proof. */
-    public static String loggable(String user) {
-        return isUser(user) ? user.substring(0, 8) + REALM : user;
-    }
-
     public static boolean isUser(String user) {
         return user.matches("[0-9a-f]{64}" + REALM);
     }
@@ -118,12 +126,21 @@ public record JoinToken(String host, String fingerprint, String secret) {
         return end.matches("[0-9]{1,18}") && managedHost.time().instant().getEpochSecond() < Long.parseLong(end);
     }
 
-    /** Returns the users of the join tokens that have not expired. */
-    public static List<String> openUsers(ManagedHost managedHost) throws IOException {
-        List<String> users = new ArrayList<>();
+    public static boolean isAnyOpen(ManagedHost managedHost) throws IOException {
         for (Path file : managedHost.files().filesBelow(DIRECTORY)) {
             if (isOpen(managedHost, file.getFileName() + REALM)) {
-                users.add(file.getFileName() + REALM);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the users of the open join tokens that can be proven, by their {@link #proofKey}. */
+    public static Map<String, String> usersByKey(ManagedHost managedHost) throws IOException {
+        Map<String, String> users = new HashMap<>();
+        for (Path file : managedHost.files().filesBelow(KEYS)) {
+            if (isOpen(managedHost, file.getFileName() + REALM)) {
+                users.put(managedHost.files().text(file), file.getFileName() + REALM);
             }
         }
         return users;
@@ -147,11 +164,16 @@ public record JoinToken(String host, String fingerprint, String secret) {
     /** Deletes the join token after the node has joined. */
     public static void spend(ManagedHost managedHost, String user) throws IOException {
         if (isUser(user)) {
+            managedHost.files().deleteIfExists(keyFile(user));
             managedHost.files().deleteIfExists(file(user));
         }
     }
 
     private static Path file(String user) {
         return DIRECTORY.resolve(user.replace(REALM, ""));
+    }
+
+    private static Path keyFile(String user) {
+        return KEYS.resolve(user.replace(REALM, ""));
     }
 }

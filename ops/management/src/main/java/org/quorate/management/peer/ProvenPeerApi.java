@@ -18,8 +18,8 @@ import org.quorate.management.spi.PeerApi;
  * contains nothing that could be used again.
  */
 public final class ProvenPeerApi implements PeerApi {
-    /** The member of {@link #save} with the user of a join token. */
-    public static final String SAVED_USER = "token_user";
+    /** The member of {@link #save} with the key of a join token. */
+    public static final String SAVED_KEY = "token_key";
 
     private final HttpsConnector https;
     private final PeerClient.Peer peer;
@@ -61,13 +61,13 @@ public final class ProvenPeerApi implements PeerApi {
     }
 
     /** Returns the API of the member that has issued a join token. The joining node does not know that member's name. */
-    public static PeerApi asInvited(HttpsConnector https, String host, String fingerprint, String user) {
+    public static PeerApi asInvited(HttpsConnector https, String host, String fingerprint, String key) {
         return new ProvenPeerApi(
                 https,
                 new PeerClient.Peer("", List.of(host), false),
                 fingerprint,
                 PeerProof.Kind.JOIN_TOKEN,
-                user,
+                key,
                 CHANGE_SECONDS);
     }
 
@@ -100,6 +100,6 @@ public final class ProvenPeerApi implements PeerApi {
         return ApiJson.object()
                 .put("host", peer.addresses().getFirst())
                 .put("fingerprint", fingerprint)
-                .put(SAVED_USER, secret);
+                .put(SAVED_KEY, secret);
     }
 }

@@ -48,7 +48,7 @@ record FakeHttps(FakeCluster cluster) implements HttpsConnector {
                 && keysOf(target.inspector(), key.kind()).stream().anyMatch(own -> Arrays.equals(own, secret));
         String user = switch (key.kind()) {
             case TICKET_KEY -> LoginTickets.ROOT;
-            case JOIN_TOKEN -> new String(secret, UTF_8);
+            case JOIN_TOKEN -> JoinToken.usersByKey(target.inspector()).getOrDefault(new String(secret, UTF_8), "");
             case AUTHKEY, ALERTS -> ClusterApi.NOBODY;
         };
         return new Connection() {
@@ -86,8 +86,8 @@ record FakeHttps(FakeCluster cluster) implements HttpsConnector {
             case AUTHKEY -> new StagedAuthkey(host).acceptedKeys();
             case TICKET_KEY -> List.of(host.files().bytes(ClusterCertificates.TICKET_KEY));
             case JOIN_TOKEN ->
-                JoinToken.openUsers(host).stream()
-                        .map(user -> user.getBytes(UTF_8))
+                JoinToken.usersByKey(host).keySet().stream()
+                        .map(key -> key.getBytes(UTF_8))
                         .toList();
             case ALERTS -> List.of();
         };
