@@ -25,6 +25,7 @@ final class FsHaFilesTest {
             "ha/shutdown",
             "ha/downgrade",
             "nodes/a/lrm_status",
+            "priv/proving-nodes/a",
             "priv/ha-lease.key");
 
     @RegisterExtension

@@ -15,8 +15,10 @@ import org.quorate.base.IpAddress;
  * <p>The copy has one name on each line. It serves the programs that must work while {@code /etc/pve} hangs or is not mounted.
  */
 public final class ProvingNodes {
-    /** The list itself, which has an empty file with the name of each node. */
-    public static final Path DIRECTORY = StandardPaths.ETC_PVE.resolve("priv/proving-nodes");
+    /** The list itself, below {@code /etc/pve}. It has an empty file with the name of each node. */
+    public static final String PATH = "priv/proving-nodes";
+
+    public static final Path DIRECTORY = StandardPaths.ETC_PVE.resolve(PATH);
 
     public static final Path LOCAL_COPY = Path.of("/var/lib/quorate/proving-nodes");
 
@@ -44,7 +46,8 @@ public final class ProvingNodes {
     /** Returns the error for a listed node that has not proven itself. */
     public static String notProven(String node, String key) {
         return "the program that answers for " + node + " has not proven that it has " + key
-                + "; check 'systemctl status quorate-api' there. If that node now runs a release before 1.1, delete "
+                + "; check that quorate-api runs there, and is enabled in " + ApiSettings.FILE
+                + ". If that node now runs a release before 1.1, delete "
                 + DIRECTORY.resolve(hostNameOf(node));
     }
 }

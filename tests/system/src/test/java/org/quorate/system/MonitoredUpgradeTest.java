@@ -134,6 +134,10 @@ class MonitoredUpgradeTest extends HaLeaseTestBase {
         assertThat(one.output("ls /etc/pve/priv/proving-nodes").lines())
                 .containsExactly(one.toString(), three.toString());
         one.output("pvecm rotate authkey");
+
+        // A node whose service does not run cannot list itself, so the package does that.
+        two.output("systemctl mask --now quorate-api && apt-get -y install /media/quorate.deb");
+        one.output(LISTED + two);
     }
 
     private static String invitation(BootedMachine member) {

@@ -23,6 +23,7 @@ import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.store.ConfigurationReader;
 import org.quorate.ha.store.PveStore;
+import org.quorate.host.ProvingNodes;
 import org.quorate.management.ha.HaAssignments;
 import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.pmxcfs.backup.RestoreFilter;
@@ -136,6 +137,9 @@ final class HaRestoreRules implements RestoreFilter {
         }
         if (path.equals(RollingFile.NAME)) {
             return Optional.of("it would bring back an old rolling operation");
+        }
+        if ((path + '/').startsWith(ProvingNodes.PATH + '/')) {
+            return Optional.of("it follows the releases that the nodes run now");
         }
         if (path.startsWith("priv/lock/")) {
             return Optional.of("locks are never restored");

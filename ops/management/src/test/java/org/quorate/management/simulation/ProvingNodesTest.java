@@ -56,6 +56,16 @@ class ProvingNodesTest {
     }
 
     @Test
+    void aRenamedNodeIsListedUnderItsNewNameAlone() {
+        cluster.addName("second", b);
+        assertThat(after(cluster, OperationScenarios.rename("b", "second"))
+                        .node("a")
+                        .files
+                        .content(ProvingNodes.LOCAL_COPY))
+                .isEqualTo("a\nsecond\n");
+    }
+
+    @Test
     void theCopyDoesNotShrinkWhileNothingIsMounted() throws IOException {
         a.inspector().programs().output(new byte[0], "systemctl", "stop", "pve-cluster");
         new ProvingNodeList(a.inspector()).updateCopy();
