@@ -172,8 +172,16 @@ final class MachinePool implements AutoCloseable {
     }
 
     static void install(BootedMachine machine) {
-        machine.output(
-                "echo 'root:" + BootedMachine.PASSWORD + "' | chpasswd && apt-get install -y /media/quorate.deb");
+        install(machine, "quorate.deb");
+    }
+
+    /** Does the same with the earlier release that the test has copied to {@code /media/old.deb}. */
+    static void installOld(BootedMachine machine) {
+        install(machine, "old.deb");
+    }
+
+    private static void install(BootedMachine machine, String file) {
+        machine.output("echo 'root:" + BootedMachine.PASSWORD + "' | chpasswd && apt-get install -y /media/" + file);
     }
 
     @Override

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** A cluster of release 1.0.0 with passwords in its resources is upgraded. Tokens and www-data then get no more than their roles. */
 @Tag("soak")
 class HaRightsTest extends HaLeaseTestBase {
-    private static final String RELEASE_1_0_0 = "d05a687e";
+    private static final String OLD_RELEASE = "d05a687e";
     private static final String PASSWORD = "Tr0ub4dor";
     private static final String FILE = "/etc/pve/ha/quorate-resources.cfg";
     private static final String RESOURCES = "/cluster/ha/resources";
@@ -45,10 +45,7 @@ class HaRightsTest extends HaLeaseTestBase {
 
     @Override
     void installed() {
-        MachinePool.inParallel(
-                room.all(),
-                machine -> machine.output(
-                        "echo 'root:" + BootedMachine.PASSWORD + "' | chpasswd && apt-get -y install /media/old.deb"));
+        MachinePool.inParallel(room.all(), MachinePool::installOld);
     }
 
     /** The shared disks have the new release. */
@@ -63,7 +60,7 @@ class HaRightsTest extends HaLeaseTestBase {
     }
 
     void oldCluster() throws IOException {
-        Files.copy(MachinePool.packageOf(RELEASE_1_0_0), room.media().resolve("old.deb"));
+        Files.copy(MachinePool.packageOf(OLD_RELEASE), room.media().resolve("old.deb"));
         Files.writeString(room.media().resolve("agent"), AGENT);
         fiveUnits();
         nodes().forEach(node ->

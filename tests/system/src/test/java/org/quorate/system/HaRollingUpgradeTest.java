@@ -9,10 +9,7 @@ import org.junit.jupiter.api.Test;
 class HaRollingUpgradeTest extends HaUpgradeTestBase {
     @Override
     void installed() {
-        MachinePool.inParallel(
-                room.all(),
-                machine -> machine.output(
-                        "echo 'root:" + BootedMachine.PASSWORD + "' | chpasswd && apt-get -y install /media/old.deb"));
+        MachinePool.inParallel(room.all(), MachinePool::installOld);
     }
 
     /** The shared disks have the new release. */

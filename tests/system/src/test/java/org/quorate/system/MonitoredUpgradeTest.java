@@ -24,10 +24,7 @@ class MonitoredUpgradeTest extends HaLeaseTestBase {
 
     private void installOldRelease(List<BootedMachine> machines) throws IOException {
         Files.copy(MachinePool.packageOf(OLD_RELEASE), room.media().resolve("old.deb"));
-        MachinePool.inParallel(
-                machines,
-                machine -> machine.output(
-                        "echo 'root:" + BootedMachine.PASSWORD + "' | chpasswd && apt-get -y install /media/old.deb"));
+        MachinePool.inParallel(machines, MachinePool::installOld);
     }
 
     @Override

@@ -19,10 +19,7 @@ abstract class RollingUpgradeTestBase extends BootedMachinesTestBase {
 
     void oldCluster() throws IOException {
         Files.copy(MachinePool.packageOf(oldRelease), room.media().resolve("old.deb"));
-        MachinePool.inParallel(
-                room.all(),
-                machine -> machine.output(
-                        "echo 'root:" + BootedMachine.PASSWORD + "' | chpasswd && apt-get -y install /media/old.deb"));
+        MachinePool.inParallel(room.all(), MachinePool::installOld);
         one.output("pvecm create testcluster" + links(one));
         two.output(add(two));
         three.output(add(three));
