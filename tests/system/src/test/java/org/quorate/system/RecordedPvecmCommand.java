@@ -50,6 +50,8 @@ record RecordedPvecmCommand(int machine, String line, String stdout, String stde
     private String steady(String text) {
         if (line.startsWith("find")) {
             return text.lines()
+                    // Only Quorate has this list (docs/reference/differences.md 55).
+                    .filter(entry -> !entry.contains("/etc/pve/priv/proving-nodes"))
                     .map(entry -> entry.replaceFirst("^ *\\d+ +\\d+ (\\S+) +\\d+ (\\S+) +(\\S+) [^/]*", "$1 $2 $3 "))
                     .sorted()
                     .collect(Collectors.joining("\n"));

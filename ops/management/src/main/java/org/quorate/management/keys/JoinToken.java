@@ -139,8 +139,9 @@ public record JoinToken(String host, String fingerprint, String secret) {
     public static Map<String, String> usersByKey(ManagedHost managedHost) throws IOException {
         Map<String, String> users = new HashMap<>();
         for (Path file : managedHost.files().filesBelow(KEYS)) {
-            if (isOpen(managedHost, file.getFileName() + REALM)) {
-                users.put(managedHost.files().text(file), file.getFileName() + REALM);
+            String user = file.getFileName() + REALM;
+            if (isOpen(managedHost, user)) {
+                users.put(managedHost.files().text(keyFile(user)), user);
             }
         }
         return users;
