@@ -22,7 +22,7 @@ import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.LoginTickets;
-import org.quorate.management.peer.ProvingNodeList;
+import org.quorate.management.keys.ProvingNodeList;
 
 /** Authenticates a request, and decides whether its sender may view the cluster. */
 final class RequestAuthenticator {

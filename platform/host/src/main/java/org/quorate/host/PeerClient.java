@@ -32,7 +32,7 @@ public final class PeerClient {
     private static final Duration BEFORE_CONNECTED = Duration.ofMillis(100);
 
     /** The head start of one that has. It usually answers, but a link that drops large packets stalls the handshake. */
-    private static final Duration AFTER_CONNECTED = Duration.ofMillis(1000);
+    private static final Duration AFTER_CONNECTED = Duration.ofSeconds(1);
 
     private static final int POLL_MS = 25;
 

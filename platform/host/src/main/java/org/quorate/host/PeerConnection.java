@@ -23,7 +23,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import org.quorate.host.PeerClient.Endpoint;
-import org.quorate.host.PeerClient.Key;
 
 /**
  * A connection to the port of another node, which carries one request after the server's {@link PeerProof}.
@@ -61,9 +60,9 @@ public final class PeerConnection implements Closeable {
      *
      * @param node the name that the server must have unless it has the address that was called; empty to accept any node
      */
-    void requestProof(String node, List<Key> keys) throws IOException {
+    void requestProof(String node, List<PeerClient.Key> keys) throws IOException {
         String binding = PeerProof.channelBinding(secure.getSession()).orElse(null);
-        for (Key key : keys) {
+        for (PeerClient.Key key : keys) {
             Map<String, String> kind = Map.of(PeerProof.KIND_HEADER, key.kind().word());
             ApiClient.Response head = head("GET", PeerProof.PATH, kind, "");
             isQuorateApi = ApiClient.SERVER.equals(head.headers().get("Server"));

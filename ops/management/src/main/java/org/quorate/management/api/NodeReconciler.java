@@ -23,8 +23,8 @@ import org.quorate.management.join.PendingJoin;
 import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.keys.InheritedSshKeys;
 import org.quorate.management.keys.JoinToken;
+import org.quorate.management.keys.ProvingNodeList;
 import org.quorate.management.keys.RootPasswordChanges;
-import org.quorate.management.peer.ProvingNodeList;
 import org.quorate.management.spi.FileAccess;
 
 /**

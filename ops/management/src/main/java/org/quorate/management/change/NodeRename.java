@@ -19,8 +19,8 @@ import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.NodeFileGenerator;
+import org.quorate.management.keys.ProvingNodeList;
 import org.quorate.management.keys.SshKeys;
-import org.quorate.management.peer.ProvingNodeList;
 import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.spi.FileAccess;
 

@@ -29,10 +29,10 @@ import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.AuthkeyRotationPhase;
 import org.quorate.management.keys.ClusterCertificates;
+import org.quorate.management.keys.ProvingNodeList;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.StagedAuthkey;
 import org.quorate.management.peer.ApiJson;
-import org.quorate.management.peer.ProvingNodeList;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.management.spi.HttpsConnector;
 

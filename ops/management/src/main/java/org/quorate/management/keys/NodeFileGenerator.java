@@ -9,7 +9,6 @@ import org.quorate.management.host.Durability;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
-import org.quorate.management.peer.ProvingNodeList;
 import org.quorate.management.spi.FileAccess;
 
 /**

@@ -11,6 +11,7 @@ import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.keys.LoginTickets;
+import org.quorate.management.keys.ProvingNodeList;
 import org.quorate.management.spi.PeerApi;
 
 /**

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.quorate.host.ProvingNodes;
 import org.quorate.management.change.ConfigRolloutVerifier;
 import org.quorate.management.keys.JoinToken;
+import org.quorate.management.keys.ProvingNodeList;
 import org.quorate.management.peer.PeerApiClient;
-import org.quorate.management.peer.ProvingNodeList;
 
 /** The list of nodes that prove themselves decides how a node is called, whatever answers there. */
 class ProvingNodesTest {

@@ -1,4 +1,4 @@
-package org.quorate.management.peer;
+package org.quorate.management.keys;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ public final class ProvingNodeList {
     }
 
     /** Returns whether {@code /etc/pve} lists a node, or the copy does and {@code /etc/pve} may be outdated or not mounted. */
-    boolean lists(String node) throws IOException {
+    public boolean lists(String node) throws IOException {
         return files.exists(entry(node)) || (!managedHost.etcPve().isQuorate() && copyLists(node));
     }
 
