@@ -3,9 +3,11 @@ package org.quorate.ha.config;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -84,9 +86,16 @@ public final class ResourceSecrets {
 
     /** Returns whether the text of a file has a secret in the clear. */
     public static boolean exposes(String text) {
+        return !exposedBy(text).isEmpty();
+    }
+
+    /** Returns the secrets that the text of a file has in the clear. */
+    public static Set<String> exposedBy(String text) {
         return PROPERTY.matcher(text)
                 .results()
-                .anyMatch(line -> isSecret(line.group(2), line.group(3).strip()));
+                .filter(line -> isSecret(line.group(2), line.group(3).strip()))
+                .map(line -> line.group(3).strip())
+                .collect(Collectors.toSet());
     }
 
     /** Replaces each secret in the text of a file with what the function returns for it. */

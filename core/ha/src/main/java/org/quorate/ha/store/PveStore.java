@@ -115,6 +115,10 @@ public final class PveStore implements HaStore {
     /** An editor empties or removes a file before it writes the new content, and that moment must not count as a removal. */
     private String settledText(String path) {
         String text = text(path);
+        // Nobody edits a secret. If their directory is deleted, a wait for each would let the watchdog expire.
+        if (path.startsWith(ResourceSecrets.DIRECTORY)) {
+            return text;
+        }
         if (text.isEmpty() && pathsWithContent.remove(path)) {
             clock.sleep(REWRITE_MILLIS);
             text = text(path);

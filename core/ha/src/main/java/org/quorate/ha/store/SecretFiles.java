@@ -31,11 +31,18 @@ final class SecretFiles {
 
     private static final long DOWNGRADE_SECONDS = 600;
 
+    /**
+     * The time after which a step stops writing or deleting the files of secrets. Each is a change of the cluster file system, and a master
+     * that moved a thousand of them in one round would delay recoveries, and could be reset by its watchdog.
+     */
+    private static final long STEP_MILLIS = 1000;
+
     private final ClusterFileSystem files;
     private final BiConsumer<String, String> writer;
     private final LrmStatusFiles lrmFiles;
     private final HaClock clock;
     private final Consumer<String> warnings;
+    private long lastId;
 
     SecretFiles(
             ClusterFileSystem files,
@@ -82,7 +89,7 @@ final class SecretFiles {
                 : isMaster && texts.stream().anyMatch(ResourceSecrets::exposes);
     }
 
-    /** Puts the secrets where they belong, and changes the meaning of no file. The caller must hold the lock. */
+    /** Puts at least one secret where it belongs, and changes the meaning of no file. The caller must hold the lock. */
     void move() {
         Set<String> former = references();
         Optional<String> obstacle = obstacle();
@@ -101,7 +108,7 @@ final class SecretFiles {
             warnings.accept("unable to find out whether all nodes can read private secrets - " + unknown.getMessage());
             isPrivate = !former.isEmpty();
         }
-        String placed = isPrivate ? conceal(text) : text;
+        String placed = isPrivate ? conceal(text, text(FILE)) : text;
         writer.accept(FILE, placed);
         updateCopy.run();
         finish(placed, isPrivate, former);
@@ -119,12 +126,15 @@ final class SecretFiles {
     /** Deletes only what this change has dropped. A section that an operator has cut out of the file may come back. */
     private void finish(String file, boolean isPrivate, Set<String> former) {
         ResourceSecrets.references(file + "\n" + relocate(COPY, isPrivate)).forEach(former::remove);
-        former.forEach(reference -> files.delete(ResourceSecrets.pathOf(reference)));
+        long deadline = clock.monotonicMillis() + STEP_MILLIS;
+        former.stream()
+                .takeWhile(_ -> clock.monotonicMillis() < deadline)
+                .forEach(reference -> files.delete(ResourceSecrets.pathOf(reference)));
     }
 
     private String relocate(String path, boolean isPrivate) {
         String text = text(path);
-        String placed = isPrivate ? conceal(text) : reveal(text);
+        String placed = isPrivate ? conceal(text, text) : reveal(text);
         if (!placed.equals(text)) {
             // An editor takes no lock, and may have saved the file while the secrets were being written.
             HaException.require(text(path).equals(text), "/etc/pve/" + path + " has just been changed");
@@ -133,20 +143,26 @@ final class SecretFiles {
         return placed;
     }
 
-    private String conceal(String text) {
+    /** Only a secret that the stored text exposes already may be left for the master's next round. */
+    private String conceal(String text, String stored) {
         Map<String, String> known = referencesByValue();
-        return ResourceSecrets.conceal(text, value -> known.computeIfAbsent(value, this::store));
+        Set<String> exposed = ResourceSecrets.exposedBy(stored);
+        references().forEach(reference -> lastId = Math.max(lastId, ResourceSecrets.idOf(reference)));
+        long deadline = clock.monotonicMillis() + STEP_MILLIS;
+        return ResourceSecrets.conceal(
+                text,
+                value -> exposed.contains(value) && clock.monotonicMillis() >= deadline
+                        ? known.getOrDefault(value, value)
+                        : known.computeIfAbsent(value, this::store));
     }
 
     /** The ids grow with the clock, so that a reference in an old version of the file does not find the secret of another resource. */
     private String store(String value) {
-        long id = Math.max(
-                clock.epochSeconds() * 1000,
-                references().stream().mapToLong(ResourceSecrets::idOf).max().orElse(0) + 1);
-        while (files.read(ResourceSecrets.pathOf(ResourceSecrets.reference(id))).isPresent()) {
-            id++;
-        }
-        String reference = ResourceSecrets.reference(id);
+        String reference;
+        do {
+            lastId = Math.max(lastId + 1, clock.epochSeconds() * 1000);
+            reference = ResourceSecrets.reference(lastId);
+        } while (files.read(ResourceSecrets.pathOf(reference)).isPresent());
         writer.accept(ResourceSecrets.pathOf(reference), value + "\n");
         return reference;
     }

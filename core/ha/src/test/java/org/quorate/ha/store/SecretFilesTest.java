@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +21,7 @@ import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.fake.FakeCluster;
+import org.quorate.ha.spi.HaClock;
 
 /** The nodes n1 to n3 run this release. The absent n4 has the manager that a test gives it. */
 class SecretFilesTest {
@@ -224,5 +227,67 @@ class SecretFilesTest {
         place(true);
         assertThat(cluster.store().read(SectionFormat.UNITS).digest())
                 .isEqualTo(SectionFormat.UNITS.parse(text(FILE), _ -> {}).digest());
+    }
+
+    /** On this clock, each write takes 100 ms. */
+    private final class SlowDiskClock implements HaClock {
+        private long sleptMillis;
+
+        @Override
+        public long monotonicMillis() {
+            return 100L * cluster.writes + sleptMillis;
+        }
+
+        @Override
+        public long epochSeconds() {
+            return cluster.node("n1").epochSeconds();
+        }
+
+        @Override
+        public void sleep(long millis) {
+            sleptMillis += millis;
+        }
+    }
+
+    private PveStore storeWithManySecrets(HaClock clock) {
+        cluster.write(
+                FILE,
+                IntStream.range(0, 200)
+                        .mapToObj("ocf: db%1$d\n\tagent test:Db\n\tparams word=hunter%1$d\n\n"::formatted)
+                        .collect(Collectors.joining()));
+        return new PveStore(cluster.node("n1"), Map::of, clock, cluster.log::add);
+    }
+
+    @Test
+    void manySecretsMoveInShortRounds() {
+        HaClock clock = new SlowDiskClock();
+        PveStore store = storeWithManySecrets(clock);
+        List<Section> defined = store.read(SectionFormat.UNITS).sections();
+        for (int round = 0; round < 25; round++) {
+            long start = clock.monotonicMillis();
+            store.placeSecrets(true);
+            assertThat(clock.monotonicMillis() - start).isLessThan(3000);
+            assertThat(store.read(SectionFormat.UNITS).sections()).isEqualTo(defined);
+        }
+        assertThat(publicText()).doesNotContain("hunter");
+    }
+
+    @Test
+    void aNewSecretIsPrivateAtOnceWhileOthersWaitForTheirMove() {
+        PveStore store = storeWithManySecrets(new SlowDiskClock());
+        SectionFile file = store.read(SectionFormat.UNITS);
+        store.write(file.with(file.sections().getLast().with("params", "word=fresh")));
+        assertThat(publicText()).contains("hunter").doesNotContain("fresh");
+    }
+
+    @Test
+    void theLossOfAllSecretsDoesNotStallAManager() {
+        SlowDiskClock clock = new SlowDiskClock();
+        PveStore store = storeWithManySecrets(clock);
+        place(true);
+        assertThat(store.read(SectionFormat.UNITS).isIntact()).isTrue();
+        secretPaths().forEach(cluster.node("n1")::delete);
+        assertThat(store.read(SectionFormat.UNITS).isIntact()).isFalse();
+        assertThat(clock.sleptMillis).isZero();
     }
 }
