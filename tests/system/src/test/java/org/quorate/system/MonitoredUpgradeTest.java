@@ -132,6 +132,15 @@ class MonitoredUpgradeTest extends HaLeaseTestBase {
                 .containsExactly(one.toString(), three.toString());
         one.output("pvecm rotate authkey");
 
+        three.close();
+        three.powerOn();
+        three.awaitBoot();
+        MachinePool.installOld(three);
+        one.await("corosync-quorumtool -s | grep -q '^Nodes: *2$' && touch /etc/pve/word");
+        three.output("pvecm replace --invite " + invitation(one));
+        assertOneCluster(one, two, three);
+        one.await("pvesh get /nodes/" + three + "/status");
+
         // A node whose service does not run cannot list itself, so the package does that.
         two.output("systemctl mask --now quorate-api && apt-get -y install /media/quorate.deb");
         one.output(LISTED + two);

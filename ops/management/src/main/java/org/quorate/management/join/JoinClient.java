@@ -188,7 +188,7 @@ public final class JoinClient {
     private Map<String, String> staged(Map<String, String> request) throws IOException {
         Map<String, String> staged = new TreeMap<>(request);
         staged.put("node", managedHost.name());
-        staged.put("attempt", Secrets.randomToken(managedHost.random()));
+        staged.put("attempt", JoinServer.PROVING_ATTEMPT + Secrets.randomToken(managedHost.random()));
         staged.put("replace", replaces ? "1" : "0");
         staged.put(
                 "guests",

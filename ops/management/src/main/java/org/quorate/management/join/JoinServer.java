@@ -45,6 +45,9 @@ public final class JoinServer {
             .optional("guests", ParameterFormat.explained("Comma-separated ids.", ParameterFormat.TEXT))
             .required("attempt", ParameterFormat.NODE);
 
+    /** The prefix of the attempts of a node that can prove itself. A member of release 1.0 would refuse another parameter for that. */
+    static final String PROVING_ATTEMPT = "proving-";
+
     private final ManagedHost managedHost;
     private final EtcPve etcPve;
     private final OperatorConsole operator;
@@ -242,6 +245,9 @@ public final class JoinServer {
             RollingFile.requireNone(managedHost);
             NodelistEntry node = entry(parameters);
             JoinToken.claim(managedHost, user, node.name());
+            if (!parameters.text("attempt").startsWith(PROVING_ATTEMPT)) {
+                new ProvingNodeList(managedHost).remove(node.name());
+            }
             if (parameters.isOn("replace")) {
                 managedHost.logToCluster("replacing node " + node.name(), operator);
                 return joinResponse(etcPve.conf());
@@ -251,7 +257,6 @@ public final class JoinServer {
                 earlier.get().cancel(managedHost, change, operator);
             }
             managedHost.logToCluster("adding node " + node.name() + " to cluster", operator);
-            new ProvingNodeList(managedHost).remove(node.name());
             new PendingJoin(node.name(), node.votes(), user, parameters.text("attempt")).begin(managedHost);
             return joinResponse(change.publish(conf -> conf.put(node.withVotes(0))));
         }

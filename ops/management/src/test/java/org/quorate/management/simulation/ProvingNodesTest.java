@@ -12,9 +12,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.host.ProvingNodes;
+import org.quorate.management.ValidatedParameters;
 import org.quorate.management.change.ConfigRolloutVerifier;
+import org.quorate.management.join.JoinServer;
 import org.quorate.management.keys.JoinToken;
+import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.keys.ProvingNodeList;
 import org.quorate.management.peer.PeerApiClient;
 
@@ -80,5 +85,17 @@ class ProvingNodesTest {
         assertThat(add("c", "invite", token.text()).run(three)).isFalse();
         three.node("a").givesProofs = true;
         assertThat(add("c", "invite", token.text()).run(three)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0123abcd, false", "proving-0123abcd, true"})
+    void onlyAReplacementThatCanProveItselfStaysListed(String attempt, boolean staysListed) throws IOException {
+        FakeNode member = OperationScenarios.switchedOff(after(withMachine(cluster, "c", "c", 3), add("c")), "b")
+                .node("a");
+        ValidatedParameters request =
+                JoinServer.PARAMETERS.check(Map.of("node", "b", "replace", "1", "attempt", attempt));
+        assertThat(member.run((host, operator) -> new JoinServer(host, operator).admit(request, LoginTickets.ROOT)))
+                .isTrue();
+        assertThat(new ProvingNodeList(member.inspector()).lists("b")).isEqualTo(staysListed);
     }
 }
