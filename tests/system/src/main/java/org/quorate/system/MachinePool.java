@@ -120,7 +120,11 @@ final class MachinePool implements AutoCloseable {
 
     /** Returns the package of an earlier commit of this repository. */
     static Path packageOf(String commit) {
-        return Path.of(script("src/main/sh/make-old-package", commit).strip());
+        return packageOf(commit, "quorate");
+    }
+
+    static Path packageOf(String commit, String name) {
+        return Path.of(script("src/main/sh/make-old-package", commit, name).strip());
     }
 
     private static String script(String... words) {
