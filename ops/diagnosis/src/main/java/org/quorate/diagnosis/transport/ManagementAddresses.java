@@ -24,7 +24,7 @@ final class ManagementAddresses {
     private static final Duration PATIENCE = Duration.ofMillis(300);
 
     private static Future<Members> reading = CompletableFuture.completedFuture(Members.NONE);
-    private static ProbeDeadline isFresh = ProbeDeadline.fixed(Duration.ZERO);
+    private static ProbeDeadline expiry = ProbeDeadline.fixed(Duration.ZERO);
     private static volatile Members last = Members.NONE;
 
     private ManagementAddresses() {}
@@ -42,8 +42,8 @@ final class ManagementAddresses {
     }
 
     private static synchronized Future<Members> reading(NodePaths site) {
-        if (reading.isDone() && isFresh.isOver()) {
-            isFresh = ProbeDeadline.fixed(FRESH);
+        if (reading.isDone() && expiry.isOver()) {
+            expiry = ProbeDeadline.fixed(FRESH);
             reading = ProbeDeadline.begin("members", () -> {
                 last = read(site, ProbeDeadline.of(NodeFactsCollector.USUAL_BUDGET));
                 return last;

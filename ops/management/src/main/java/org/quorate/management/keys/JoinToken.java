@@ -22,8 +22,8 @@ import org.quorate.management.host.ManagedHost;
 
 /**
  * A join token, which lets one node join for a limited time without root's password. {@code /etc/pve} stores only a
- * hash of the secret as the name of a file, and a key that is derived from it. That file holds the expiry time and, once the token is in use, the name of
- * the node.
+ * key that is derived from the secret, and a file that is named by the secret's hash. That file holds the expiry time
+ * and, once the token is in use, the name of the node.
  *
  * @param host the address of a member
  * @param fingerprint the fingerprint of that member's certificate

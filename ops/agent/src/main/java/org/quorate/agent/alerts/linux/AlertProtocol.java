@@ -23,8 +23,8 @@ import org.quorate.management.OperationException;
 
 /**
  * The requests between the nodes, on the HTTPS port. Each message proves the key of the {@link AlertSettings} by itself, because a node of
- * release 1.0 cannot do that for the connection. A response is bound to its request. A
- * status could be replayed, which merges nothing new, and never counts as a sign of life. No message has a secret.
+ * release 1.0 cannot do that for the connection. A response is bound to its request. A status could be replayed, which merges nothing new,
+ * and never counts as a sign of life. No message has a secret.
  */
 final class AlertProtocol {
     static final String PATH = "/quorate/alerts";
