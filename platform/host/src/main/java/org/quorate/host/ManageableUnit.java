@@ -47,6 +47,13 @@ public final class ManageableUnit {
         return unit.endsWith(SUFFIX) && INFRASTRUCTURE.contains(unit.substring(0, unit.length() - SUFFIX.length()));
     }
 
+    /** Returns why an operator cannot add a unit, or nothing if that is possible. The HA manager has further units of its own. */
+    public static Optional<String> problemOfAdding(String unit) {
+        return unit.startsWith("quorate-ocf@") || unit.equals("quorate-hold-corosync.service")
+                ? Optional.of("'" + unit + "' cannot be an HA resource, because Quorate starts and stops it itself")
+                : problem(unit);
+    }
+
     /**
      * Returns why the HA manager cannot manage a unit, or nothing if it can.
      *

@@ -84,6 +84,7 @@ final class HaCommandLineTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
+                "add systemd:quorate-ocf@db.service | Quorate starts and stops it itself",
                 "add systemd:corosync.service | the HA manager needs it",
                 "add systemd:a.socket | only services",
                 "add systemd:../a.service | is not the name of a unit",

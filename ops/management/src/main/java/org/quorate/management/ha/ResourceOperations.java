@@ -211,7 +211,7 @@ record ResourceOperations(HaFiles files, HaHost host) {
     }
 
     private static void checkUnit(String name) {
-        ManageableUnit.problem(name)
+        ManageableUnit.problemOfAdding(name)
                 .or(() -> SectionFormat.refuseId(ServiceIds.UNIT_TYPE, name))
                 .ifPresent(problem -> {
                     throw new HaException(problem);
