@@ -10,6 +10,7 @@ import org.quorate.ha.config.ResourceSecrets;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.store.ConfigurationReader;
 import org.quorate.ha.store.PveStore;
+import org.quorate.host.ProvingNodes;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -154,6 +155,7 @@ public final class ClusterLeave {
         dropped.addAll(List.of(
                 JoinToken.DIRECTORY,
                 JoinToken.KEYS,
+                ProvingNodes.DIRECTORY,
                 PendingJoin.FILE,
                 QdeviceCertificateSync.SHARED,
                 EtcPve.ALERT_TARGETS,

@@ -27,9 +27,14 @@ public final class ProvingNodeList {
         return ProvingNodes.DIRECTORY.resolve(ProvingNodes.hostNameOf(node));
     }
 
-    /** Returns whether {@code /etc/pve} lists a node, or the copy does and {@code /etc/pve} may be outdated or not mounted. */
+    /** Returns whether {@code /etc/pve} lists a node, or the copy does and the list is not {@link #isCurrent current}. */
     public boolean lists(String node) throws IOException {
-        return files.exists(entry(node)) || (!managedHost.etcPve().isQuorate() && copyLists(node));
+        return files.exists(entry(node)) || (!isCurrent() && copyLists(node));
+    }
+
+    /** The bare mount point and an outdated database lack names, and a rollback to a backup of release 1.0 removes the whole list. */
+    private boolean isCurrent() throws IOException {
+        return managedHost.etcPve().isQuorate() && files.isDirectory(ProvingNodes.DIRECTORY);
     }
 
     /** Returns whether the copy lists a node. This does not touch {@code /etc/pve}. */
@@ -46,11 +51,22 @@ public final class ProvingNodeList {
                 && files.isDirectory(EtcPve.NODES.resolve(managedHost.name()));
     }
 
+    /** Adds this node. If the list is gone, it also adds the nodes of the copy, because one whose quorate-api is stopped cannot do that. */
     public void addThisNode() throws IOException {
-        Path entry = entry(managedHost.name());
-        if (!files.exists(entry) && !files.exists(WITHDRAWN)) {
-            files.createParents(entry);
-            files.createFile(entry);
+        if (files.exists(entry(managedHost.name())) || files.exists(WITHDRAWN)) {
+            return;
+        }
+        Set<String> names = new TreeSet<>(Set.of(managedHost.name()));
+        if (!files.isDirectory(ProvingNodes.DIRECTORY)) {
+            for (String node : files.text(ProvingNodes.LOCAL_COPY).lines().toList()) {
+                if (files.isDirectory(EtcPve.NODES.resolve(node))) {
+                    names.add(node);
+                }
+            }
+            files.createDirectories(ProvingNodes.DIRECTORY);
+        }
+        for (String node : names) {
+            files.write(entry(node), "");
         }
     }
 
@@ -59,14 +75,14 @@ public final class ProvingNodeList {
         files.deleteIfExists(entry(node));
     }
 
-    /** Updates the copy. Without quorum it only grows, because the bare mount point and an outdated database lack names too. */
+    /** Updates the copy. It only grows while the list is not {@link #isCurrent current}. */
     public void updateCopy() throws IOException {
         String copy = files.text(ProvingNodes.LOCAL_COPY);
         Set<String> names = new TreeSet<>();
         if (files.isDirectory(ProvingNodes.DIRECTORY)) {
             files.list(ProvingNodes.DIRECTORY).forEach(file -> names.add(String.valueOf(file.getFileName())));
         }
-        if (!names.containsAll(copy.lines().toList()) && !managedHost.etcPve().isQuorate()) {
+        if (!names.containsAll(copy.lines().toList()) && !isCurrent()) {
             names.addAll(copy.lines().toList());
         }
         String text = names.stream().map(name -> name + '\n').collect(Collectors.joining());

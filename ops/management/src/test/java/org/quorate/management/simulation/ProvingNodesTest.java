@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.host.ProvingNodes;
 import org.quorate.management.ValidatedParameters;
+import org.quorate.management.change.ClusterLeave;
 import org.quorate.management.change.ConfigRolloutVerifier;
 import org.quorate.management.join.JoinServer;
 import org.quorate.management.keys.JoinToken;
@@ -97,5 +98,23 @@ class ProvingNodesTest {
         assertThat(member.run((host, operator) -> new JoinServer(host, operator).admit(request, LoginTickets.ROOT)))
                 .isTrue();
         assertThat(new ProvingNodeList(member.inspector()).lists("b")).isEqualTo(staysListed);
+    }
+
+    @Test
+    void aRollbackToABackupWithoutTheListUnlistsNoNode() throws IOException {
+        b.givesProofs = false;
+        a.inspector().files().deleteTree(ProvingNodes.DIRECTORY);
+        ProvingNodeList list = new ProvingNodeList(a.inspector());
+        list.updateCopy();
+        assertThatThrownBy(this::callB).hasMessageContaining("has not proven");
+        list.addThisNode();
+        assertThat(a.inspector().files().exists(ENTRY_OF_B)).isTrue();
+    }
+
+    @Test
+    void aNodeThatLeavesForgetsTheOthers() {
+        FakeCluster apart = after(
+                cluster, OperationScenarios.on("b", (host, operator) -> new ClusterLeave(host).run(true, operator)));
+        assertThat(apart.node("b").files.content(ProvingNodes.LOCAL_COPY)).isEqualTo("b\n");
     }
 }
