@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -73,6 +74,8 @@ public record AddressReports(ManagedHost machine) implements HaHost.AddressExami
             // A machine has every address in the subnets of its loopback interface.
             if (link.address().isSameAddress(address) || (isInSubnet && link.isLoopback())) {
                 owners.add("node '" + machine.name() + "'");
+            } else if (isInSubnet && isReserved(address, link.prefixLength())) {
+                owners.add("the subnet of " + link.device() + " as a whole");
             } else if (isInSubnet && probed.add(link.device())) {
                 machine.network()
                         .ownersOf(address, link)
@@ -86,6 +89,15 @@ public record AddressReports(ManagedHost machine) implements HaHost.AddressExami
                 .filter(device -> !probed.contains(device))
                 .forEach(json.putArray("others")::add);
         return json;
+    }
+
+    /** Returns whether this is the address of its network or the broadcast address, for which nobody answers a probe. */
+    static boolean isReserved(IpAddress address, int prefixLength) {
+        int hostBits = 8 * address.toBytes().length - prefixLength;
+        int ones = new BigInteger(1, address.toBytes())
+                .mod(BigInteger.TWO.pow(hostBits))
+                .bitCount();
+        return hostBits > 1 && (ones == 0 || (ones == hostBits && !address.isV6()));
     }
 
     @Override

@@ -30,4 +30,18 @@ class AddressReportsTest {
         assertThat(AddressReports.isOnlyInSubnet(IpAddress.of(address), addresses))
                 .isEqualTo(isNeeded);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.9.0.0, 24, true",
+        "10.9.0.255, 24, true",
+        "10.9.0.255, 23, false",
+        "10.9.0.0, 31, false",
+        "fd00::, 64, true",
+        "fd00::ff, 120, false"
+    })
+    void theAddressesOfAWholeSubnetAreReserved(String address, int prefixLength, boolean isReserved) {
+        assertThat(AddressReports.isReserved(IpAddress.of(address), prefixLength))
+                .isEqualTo(isReserved);
+    }
 }
