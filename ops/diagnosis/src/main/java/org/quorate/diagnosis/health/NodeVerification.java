@@ -282,11 +282,15 @@ public final class NodeVerification {
                 && !MissingFacts.lacks(node, NodeFacts.SERVICES)
                 && !isSwitchedOff
                 && facts.unit(SystemdUnitFacts.API).isPresent()) {
+            boolean hasAnswered = failure.startsWith(NodeQueryResult.NOT_PROVEN);
+            String suspects = hasAnswered
+                    ? "that it has the cluster's keys, and that no other program has the port"
+                    : "the firewall, 'listen' in /etc/quorate/api.conf and LISTEN_IP in /etc/default/pveproxy";
             fails(
                     Severity.WARNING,
-                    "the HTTPS port of " + node + " does not answer " + cluster.own(),
-                    failure + "; the node has answered over ssh, so check the firewall,"
-                            + " 'listen' in /etc/quorate/api.conf and LISTEN_IP in /etc/default/pveproxy",
+                    "the HTTPS port of " + node + (hasAnswered ? " proves no key to " : " does not answer ")
+                            + cluster.own(),
+                    failure + "; the node has answered over ssh, so check " + suspects,
                     SystemdUnitFacts.API,
                     AffectedComponent.port(id));
         }

@@ -11,7 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
@@ -89,5 +91,26 @@ class UnexplainedMalfunctionCheckTest {
                         .report()
                         .status())
                 .isEqualTo(DoctorReport.Status.UNKNOWN);
+    }
+
+    @Test
+    void aPortThatAnswersWithoutAProofIsNotBlamedOnTheFirewall() {
+        ClusterFacts healthy = new FakeClusterFacts(3).set(2, "/services", null).facts();
+        List<NodeQueryResult> overSsh = healthy.answers().stream()
+                .map(each -> each.id() != 2
+                        ? each
+                        : new NodeQueryResult(
+                                2, each.name(), each.facts(), each.address(), NodeQueryResult.NOT_PROVEN, 0))
+                .toList();
+        DoctorCheckContext.Result exam = DoctorCheckContext.run(
+                List.of(new UnexplainedMalfunctionCheck()),
+                new ClusterFacts(healthy.own(), overSsh, null),
+                false,
+                ZoneOffset.UTC);
+        assertThat(exam.findings())
+                .singleElement()
+                .asString()
+                .contains("proves no key")
+                .doesNotContain("firewall");
     }
 }
