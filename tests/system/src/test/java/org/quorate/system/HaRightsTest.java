@@ -36,6 +36,7 @@ class HaRightsTest extends HaLeaseTestBase {
             stop) rm -f /run/up ;;
             monitor)
                 [ -e /run/up ] || exit 7
+                [ ! -e /run/refused ] || { echo "error: login with $OCF_RESKEY_word"; sleep 1; } | logger -p daemon.err -t Login
                 [ ! -e /run/refused ] || { echo "error: the server refuses $OCF_RESKEY_word"; exit 1; } ;;
             esac
             """;
@@ -172,7 +173,7 @@ class HaRightsTest extends HaLeaseTestBase {
         failing.output("touch /run/refused");
         awaitHa("the agent to start elsewhere", () -> !serverOf(LOGIN).equals(failing));
         serverOf(LOGIN).await("grep -x " + PASSWORD + " /root/starts");
-        failing.output("rm /run/refused");
+        failing.output("rm /run/refused && journalctl -u quorate-ha | grep 'login with " + PASSWORD + "'");
 
         for (BootedMachine node : nodes()) {
             // The pattern keeps the search from finding its own command line.
@@ -190,7 +191,9 @@ class HaRightsTest extends HaLeaseTestBase {
                         + "; quorate doctor --facts; quorate doctor --json; quorate history; true' 2>&1"))
                 .contains("check private:", "the server refuses (hidden)")
                 .doesNotContain(PASSWORD);
-        assertThat(report(failing)).contains("the server refuses (hidden)").doesNotContain(PASSWORD);
+        assertThat(report(failing))
+                .contains("the server refuses (hidden)", " quorate-ha[", "Started quorate-ha.service")
+                .doesNotContain(PASSWORD);
         for (String path : List.of(
                 RESOURCES,
                 RESOURCES + '/' + CHECKED,
@@ -207,6 +210,20 @@ class HaRightsTest extends HaLeaseTestBase {
                 .startsWith("HTTP/1.1 200");
         assertThat(two.output("pvesh get " + RESOURCES + '/' + CHECKED + " --output-format json"))
                 .contains(CHECK, "sent back");
+
+        setPassword("Corrected7");
+        assertThat(failing.output("runuser -u nobody -- quorate doctor --facts"))
+                .containsPattern("\"errors\" ?: ?\\[[^]]*the server refuses \\(hidden\\)")
+                .doesNotContain(PASSWORD);
+        setPassword(PASSWORD);
+    }
+
+    private void setPassword(String word) {
+        String set = "ha-manager set " + LOGIN;
+        one.output(set + " --state disabled");
+        one.await(set + " --params word=" + word);
+        one.output(set + " --state started");
+        awaitStarted(List.of(LOGIN), nodes());
     }
 
     @Test
@@ -248,6 +265,7 @@ class HaRightsTest extends HaLeaseTestBase {
                     .startsWith("HTTP/1.1 403")
                     .containsPattern("(MAC address \\S+|node '\\S+') has it");
         }
+        assertThat(add("sid=ip:10.77.0.255")).startsWith("HTTP/1.1 403");
         assertThat(add("sid=ip:192.0.2.1", "interface=eth0"))
                 .startsWith("HTTP/1.1 403")
                 .contains("in no subnet of eth0");

@@ -146,12 +146,15 @@ public final class ResourceSecrets {
 
     private static List<String> argumentsOf(HealthCheck.Command command) {
         String arguments = command.line().replaceFirst("^\\s*[\\w/.+-]+(\\s|$)", "");
-        return Stream.of(arguments.split("[\\s'\"]+"))
+        // The program gets its words without the shell's escapes and quotes.
+        String unquoted = arguments.replaceAll("\\\\(.)|['\"]", "$1");
+        return Stream.concat(Stream.of(unquoted.split("\\s+")), Stream.of(arguments.split("[\\s'\"]+")))
                 .map(word -> word.replaceFirst("^--[a-z-]+=", ""))
                 .toList();
     }
 
-    private static String hide(String output, Collection<String> candidates) {
+    /** Returns a program's output without the words that it may have taken from these values. */
+    public static String hide(String output, Collection<String> candidates) {
         // The value of NAME=VALUE, or the password of USER:PASSWORD, may come back in the middle of a URL.
         List<String> secrets = candidates.stream()
                 .flatMap(each -> Stream.concat(

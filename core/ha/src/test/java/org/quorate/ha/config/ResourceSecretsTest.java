@@ -91,4 +91,11 @@ class ResourceSecretsTest {
                     .doesNotContain("hunter22");
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"WORD=hun\\!ter login", "login hun'!'ter", "login \"hun\"\\!ter"})
+    void aValueIsHiddenAsTheShellPassesItOn(String line) {
+        assertThat(ResourceSecrets.hide("hun!ter is wrong", new HealthCheck.Command(line)))
+                .isEqualTo("(hidden) is wrong");
+    }
 }

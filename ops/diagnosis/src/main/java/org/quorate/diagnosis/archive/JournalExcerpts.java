@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.quorate.diagnosis.probe.JournalMatches;
 import org.quorate.host.StandardPaths;
 import org.quorate.host.Subprocess;
 import org.quorate.posix.process.UnixAccounts;
@@ -70,16 +71,11 @@ public record JournalExcerpts(Map<String, String> byUnit, List<String> missing) 
     }
 
     private static String journal(String unit) throws IOException {
-        Subprocess.ProcessResult result = Subprocess.run(
-                Subprocess.builder(List.of(
-                        "journalctl",
-                        "--quiet",
-                        "--no-pager",
-                        "--output=short-iso-precise",
-                        "--lines=" + MAX_LINES,
-                        "--unit=" + unit + ".service")),
-                new byte[0],
-                TIMEOUT);
+        List<String> command = new ArrayList<>(
+                List.of("journalctl", "--quiet", "--no-pager", "--output=short-iso-precise", "--lines=" + MAX_LINES));
+        command.addAll(JournalMatches.about(unit));
+        command.addAll(List.of("+", "_UID=0", "COREDUMP_UNIT=" + unit + ".service"));
+        Subprocess.ProcessResult result = Subprocess.run(Subprocess.builder(command), new byte[0], TIMEOUT);
         if (result.status() != 0) {
             throw new IOException("journalctl exited with status " + result.status() + ": "
                     + result.errors().strip());

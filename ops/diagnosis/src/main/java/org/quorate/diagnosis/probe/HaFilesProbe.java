@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.HaClusterState;
@@ -19,6 +20,7 @@ import org.quorate.ha.config.ServiceOptions;
 import org.quorate.ha.status.FenceDeviceState;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.store.ConfigurationReader;
+import org.quorate.host.OcfParameterHistory;
 import org.quorate.host.WatchdogAvailability;
 import org.quorate.host.WatchdogChoice;
 import org.quorate.posix.process.UnixAccounts;
@@ -64,8 +66,8 @@ final class HaFilesProbe {
             HaDeviceFacts devices,
             Map<String, String> files,
             PmxcfsFacts tree) {
-        /** Returns log lines of an OCF agent without what they may repeat of its parameters. Those of other services stay. */
-        List<String> withoutSecrets(String sid, List<String> lines) {
+        /** Returns log lines of an OCF agent without what they may repeat of its present or former parameters. Those of other services stay. */
+        List<String> withoutSecrets(String sid, List<String> lines, OcfParameterHistory history) throws IOException {
             if (lines.isEmpty() || !ServiceIds.type(sid).equals(ServiceIds.OCF_TYPE)) {
                 return lines;
             }
@@ -74,8 +76,10 @@ final class HaFilesProbe {
                     .get(sid)
                     .map(section -> Resource.of(section, null).options())
                     .orElseGet(() -> ServiceOptions.defaults(sid));
+            Set<String> values = history.of(ServiceIds.name(sid));
+            values.addAll(options.parameters().values());
             return lines.stream()
-                    .map(line -> ResourceSecrets.hide(line, options))
+                    .map(line -> ResourceSecrets.hide(line, values))
                     .toList();
         }
     }

@@ -29,6 +29,7 @@ import org.quorate.diagnosis.probe.HaUnitProbe.Family;
 import org.quorate.diagnosis.probe.ProbeExecutor.PendingProbe;
 import org.quorate.ha.ServiceIds;
 import org.quorate.host.HaAutostart;
+import org.quorate.host.OcfParameterHistory;
 import org.quorate.posix.net.InterfaceAddress;
 import org.quorate.posix.net.NetworkInterfaces;
 
@@ -126,17 +127,17 @@ final class HaLocalProbes {
     }
 
     private List<Instance> instances(List<Family> families) throws IOException {
-        List<Instance> instances =
-                new ArrayList<>(HaUnitProbe.instances(families, this::isSuspect, deadline.less(RESERVE_MS)));
-        files.get()
-                .ifPresent(reading -> instances.replaceAll(each -> new Instance(
-                        each.service(),
-                        each.unit(),
-                        each.state(),
-                        each.ageMs(),
-                        reading.withoutSecrets(each.service(), each.errors()),
-                        each.errorAgeMs(),
-                        reading.withoutSecrets(each.service(), each.lastLines()))));
+        List<Instance> instances = new ArrayList<>();
+        for (Instance each : HaUnitProbe.instances(families, this::isSuspect, deadline.less(RESERVE_MS))) {
+            instances.add(new Instance(
+                    each.service(),
+                    each.unit(),
+                    each.state(),
+                    each.ageMs(),
+                    withoutSecrets(each.service(), each.errors()),
+                    each.errorAgeMs(),
+                    withoutSecrets(each.service(), each.lastLines())));
+        }
         Set<String> held = heldAddresses().keySet();
         services().stream()
                 .map(HaClusterState.Service::id)
@@ -144,6 +145,11 @@ final class HaLocalProbes {
                 .forEach(sid -> instances.add(
                         new Instance(sid, "", held.contains(sid) ? "active" : "inactive", 0, List.of(), 0, List.of())));
         return instances;
+    }
+
+    private List<String> withoutSecrets(String sid, List<String> lines) throws IOException {
+        Optional<HaFilesProbe.Reading> reading = files.get();
+        return reading.isEmpty() ? List.of() : reading.get().withoutSecrets(sid, lines, OcfParameterHistory.LOCAL);
     }
 
     private boolean isSuspect(Family family) {

@@ -22,8 +22,7 @@ final class UnitJournalProbe {
 
     /** Returns the last entries of one unit. */
     static UnitLog read(String unit, ProbeDeadline deadline) throws IOException {
-        List<String> matches = new ArrayList<>(
-                List.of("_SYSTEMD_UNIT=" + unit + ".service", "+", "_UID=0", "UNIT=" + unit + ".service"));
+        List<String> matches = new ArrayList<>(JournalMatches.about(unit));
         if (IDENTIFIERS.containsKey(unit)) {
             matches.addAll(List.of("+", "_UID=0", "SYSLOG_IDENTIFIER=" + IDENTIFIERS.get(unit)));
         }
@@ -44,7 +43,7 @@ final class UnitJournalProbe {
     /** Returns the recent warnings and errors of several units, oldest first. */
     static List<UnitLog.Entry> readWarnings(List<String> units, ProbeDeadline deadline) throws IOException {
         List<String> matches = new ArrayList<>(List.of("--priority=warning"));
-        units.forEach(unit -> matches.add("_SYSTEMD_UNIT=" + unit + ".service"));
+        matches.addAll(JournalMatches.loggedBy(units));
         // With --since, journalctl would print the first lines after that time instead of the last ones.
         return query(matches, deadline).stream()
                 .map(UnitJournalProbe::entry)
@@ -56,7 +55,7 @@ final class UnitJournalProbe {
     static Map<String, UnitLog> readErrors(List<String> units, ProbeDeadline deadline) throws IOException {
         List<String> matches =
                 new ArrayList<>(List.of("--priority=err", "--since=-" + UnitLog.RECENT.toSeconds() + 's'));
-        units.forEach(unit -> matches.add("_SYSTEMD_UNIT=" + unit + ".service"));
+        matches.addAll(JournalMatches.loggedBy(units));
         return query(matches, deadline).stream()
                 .collect(Collectors.groupingBy(
                         json -> json.path("_SYSTEMD_UNIT").asText().replace(".service", ""),

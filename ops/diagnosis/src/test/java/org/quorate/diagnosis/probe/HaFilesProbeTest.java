@@ -41,6 +41,7 @@ import org.quorate.ha.status.QuorumRelaxation;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.status.StrayReport;
+import org.quorate.host.OcfParameterHistory;
 
 class HaFilesProbeTest {
     @TempDir
@@ -255,8 +256,11 @@ class HaFilesProbeTest {
         assertThat(FactsJson.MAPPER.writeValueAsString(reading.state()))
                 .contains("test:Db")
                 .doesNotContain("hunter2", "line 3");
-        assertThat(reading.withoutSecrets("ocf:db", List.of("refused: hunter2")))
-                .containsExactly("refused: (hidden)");
+        OcfParameterHistory history = new OcfParameterHistory(mount.resolve("run"));
+        history.add("db", List.of("huntre2"));
+        history.add("db", List.of("Hunter3"));
+        assertThat(reading.withoutSecrets("ocf:db", List.of("refused: huntre2 Hunter3 hunter2"), history))
+                .containsExactly("refused: (hidden) (hidden) (hidden)");
     }
 
     @Test

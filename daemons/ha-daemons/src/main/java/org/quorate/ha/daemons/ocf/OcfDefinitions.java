@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
+import org.quorate.host.OcfParameterHistory;
 import org.quorate.posix.file.DurableFile;
 
 /**
@@ -18,7 +19,7 @@ import org.quorate.posix.file.DurableFile;
  */
 record OcfDefinitions(Path directory) {
     /** The definitions of this machine. */
-    static final OcfDefinitions LOCAL = new OcfDefinitions(Path.of("/run/quorate/ha/ocf"));
+    static final OcfDefinitions LOCAL = new OcfDefinitions(OcfParameterHistory.LOCAL.directory());
 
     /**
      * Returns whether the agent's stop has yet to succeed. An empty cgroup proves nothing for any agent, because it may have mounted a
@@ -44,14 +45,19 @@ record OcfDefinitions(Path directory) {
 
     /** Records that the resource is about to be started. */
     void recordStart(Resource resource, long token) throws IOException {
-        write(
-                ServiceIds.name(resource.sid()),
-                definition(resource) + (token == 0 ? "" : "QUORATE_FENCING_TOKEN=" + token + "\n"));
+        define(resource, token == 0 ? "" : "QUORATE_FENCING_TOKEN=" + token + "\n");
     }
 
     /** Records that the resource was found here. The start of its unit then leaves it as it is. */
     void recordAdoption(Resource resource) throws IOException {
-        write(ServiceIds.name(resource.sid()), definition(resource) + "QUORATE_ADOPTED=1\n");
+        define(resource, "QUORATE_ADOPTED=1\n");
+    }
+
+    private synchronized void define(Resource resource, String furtherVariables) throws IOException {
+        String name = ServiceIds.name(resource.sid());
+        new OcfParameterHistory(directory)
+                .add(name, resource.options().parameters().values());
+        write(name, definition(resource) + furtherVariables);
     }
 
     /** The times have a file of their own, because they can change, and a rewrite could bring back a definition that a stop has deleted. */

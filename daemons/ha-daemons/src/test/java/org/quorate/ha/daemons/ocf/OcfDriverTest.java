@@ -188,7 +188,7 @@ class OcfDriverTest implements ResourceDriver {
         manage("test:Agent", "stop-timeout", "900");
         driver.stop(SID, OptionalInt.empty());
         assertThat(root.resolve("stop.timeout")).hasContent("900000");
-        assertThat(root.resolve("run")).isEmptyDirectory();
+        assertThat(root.resolve("run").toFile().list()).containsExactly("data.used");
     }
 
     @Test
