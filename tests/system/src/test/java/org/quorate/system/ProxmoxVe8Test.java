@@ -34,7 +34,7 @@ class ProxmoxVe8Test extends ProxmoxTestBase {
     }
 
     private void installOnTheThirdNode(String file) {
-        assertThat(three.output("dpkg -i /media/" + file + " 2>&1")).doesNotContain("quorate: ");
+        assertThat(three.output("dpkg -i /media/" + file + " 2>&1")).doesNotContain("/etc/pve");
         assertOneCluster(one, two, three);
         one.await("quorate pvesh get /nodes/" + three + "/network");
         three.await("quorate pvesh get /nodes/" + one + "/network");
