@@ -212,8 +212,9 @@ class HaRightsTest extends HaLeaseTestBase {
                 .contains(CHECK, "sent back");
 
         setPassword("Corrected7");
-        assertThat(failing.output("runuser -u nobody -- quorate doctor --facts"))
-                .containsPattern("\"errors\" ?: ?\\[[^]]*the server refuses \\(hidden\\)")
+        assertThat(failing.output("curl -fsk -H 'Authorization: Bearer " + reader
+                        + "' https://127.0.0.1:8006/api2/json/quorate/facts"))
+                .containsPattern("\"errors\":\\[[^]]*the server refuses \\(hidden\\)")
                 .doesNotContain(PASSWORD);
         setPassword(PASSWORD);
     }
