@@ -132,7 +132,13 @@ public final class ResourceSecrets {
 
     /** Returns a program's output without the words that it may have taken from the check or the parameters of its resource. */
     public static String hide(String output, ServiceOptions options) {
+        return hide(output, options, List.of());
+    }
+
+    /** Does the same, and also hides the values of former parameters. */
+    public static String hide(String output, ServiceOptions options, Collection<String> formerValues) {
         List<String> secrets = new ArrayList<>(options.parameters().values());
+        secrets.addAll(formerValues);
         if (options.check() instanceof HealthCheck.Command command) {
             secrets.addAll(argumentsOf(command));
         }
@@ -153,8 +159,7 @@ public final class ResourceSecrets {
                 .toList();
     }
 
-    /** Returns a program's output without the words that it may have taken from these values. */
-    public static String hide(String output, Collection<String> candidates) {
+    private static String hide(String output, Collection<String> candidates) {
         // The value of NAME=VALUE, or the password of USER:PASSWORD, may come back in the middle of a URL.
         List<String> secrets = candidates.stream()
                 .flatMap(each -> Stream.concat(

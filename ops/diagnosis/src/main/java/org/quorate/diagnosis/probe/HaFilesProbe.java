@@ -76,10 +76,9 @@ final class HaFilesProbe {
                     .get(sid)
                     .map(section -> Resource.of(section, null).options())
                     .orElseGet(() -> ServiceOptions.defaults(sid));
-            Set<String> values = history.of(ServiceIds.name(sid));
-            values.addAll(options.parameters().values());
+            Set<String> former = history.of(ServiceIds.name(sid));
             return lines.stream()
-                    .map(line -> ResourceSecrets.hide(line, values))
+                    .map(line -> ResourceSecrets.hide(line, options, former))
                     .toList();
         }
     }

@@ -250,7 +250,7 @@ class HaFilesProbeTest {
     void privateParametersAreReadAndKeptOutOfTheAgentsLogLines() throws IOException {
         Files.createDirectories(mount.resolve("priv/ha-secrets"));
         write("priv/ha-secrets/7", "word=hunter2\n");
-        write("ha/quorate-resources.cfg", "ocf: db\n\tagent test:Db\n\tparams private:7\n");
+        write("ha/quorate-resources.cfg", "ocf: db\n\tagent test:Db\n\tparams private:7\n\tcheck exec:login sesame\n");
         HaFilesProbe.Reading reading = reading().orElseThrow();
 
         assertThat(FactsJson.MAPPER.writeValueAsString(reading.state()))
@@ -261,6 +261,8 @@ class HaFilesProbeTest {
         history.add("db", List.of("Hunter3"));
         assertThat(reading.withoutSecrets("ocf:db", List.of("refused: huntre2 Hunter3 hunter2"), history))
                 .containsExactly("refused: (hidden) (hidden) (hidden)");
+        assertThat(reading.withoutSecrets("ocf:db", List.of("refused: sesame"), history))
+                .containsExactly("refused: (hidden)");
     }
 
     @Test
