@@ -94,6 +94,8 @@ sub task {
     spew('>>', "$ROOT/var/log/pve/tasks/active", "$upid 0\n");
     spew('>', task_log($upid), '');
     open(STDOUT, '>>', task_log($upid)) && open(STDERR, '>&', \*STDOUT) or die "cannot write the log - $!\n";
+    $| = 1;
+    print "task started by HA resource agent\n" if $ENVIRONMENT{type} eq 'ha';
     print eval { $work->(); 1 } ? "TASK OK\n" : "TASK ERROR: $@";
     exit 0;
 }
@@ -101,17 +103,5 @@ sub task {
 sub stop_task {
     my ($task, $type, $id) = @_;
     return task($task, $id, sub { check_lock($type, $id); kill_guest($id) });
-}
-
-# Only a stopped guest moves. The tag 'unclean' makes the task fail after that.
-sub migration_task {
-    my ($task, $type, $id, $target) = @_;
-    check_lock($type, $id) if -e config_path($type, $id);
-    return task($task, $id, sub {
-        my $config = config($type, $id);
-        die "migration aborted\n" if pid_of($id);
-        rename(config_path($type, $id), config_path($type, $id, $target)) or die "failed to move config to node '$target': $!\n";
-        die "migration problems\n" if ($config->{tags} // '') eq 'unclean';
-    });
 }
 1;

@@ -177,7 +177,7 @@ class GuestDriverTest {
         assertThat(driver.move(CT, "b", true)).isTrue();
         assertThat(lines).contains(CT + " has moved, but with an error - migration problems");
         driver.start(VM);
-        assertFails(() -> driver.move(VM, "b", true), "migration aborted");
+        assertFails(() -> driver.move(VM, "b", true), "migration problems");
         assertThat(calls())
                 .filteredOn(call -> !call.contains("vm_start"))
                 .containsExactly(

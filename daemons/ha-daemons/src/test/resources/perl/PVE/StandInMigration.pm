@@ -1,0 +1,86 @@
+# The migration of a guest. Only a stopped guest can move, because the stand-in starts nothing on the target.
+# While ROOT/run/hold-migration exists, the task waits with its lock set. A tag in the guest's file makes the task fail:
+#   unclean               after the guest has moved
+#   cut-while-preparing   the quorum is lost: the VM runs on, and keeps its lock
+#   cut-before-copy       the quorum is lost: the VM stops executing, and keeps its lock
+#   cut-after-switch      the quorum is lost: the file has moved with its lock, and the source's QEMU is gone
+package PVE::StandInMigration;
+use strict;
+use warnings;
+use POSIX qw(strftime);
+use PVE::StandIn;
+use PVE::QemuServer::Monitor;
+
+sub report { print strftime('%F %T ', localtime), @_ }
+
+# The task's status is one of two fixed phrases. The cause is only in the lines above it.
+sub abort {
+    report("ERROR: migration aborted (duration 00:00:00): $_[0]");
+    die "migration aborted\n";
+}
+
+sub fail {
+    report("ERROR: $_") for @_, "migration finished with problems (duration 00:00:01)\n";
+    die "migration problems\n";
+}
+
+sub is_shared {
+    my ($storage) = @_;
+    my ($type, $body) = PVE::StandIn::slurp("$PVE::StandIn::ROOT/etc/pve/storage.cfg") =~ /^(\w+): *\Q$storage\E *\n((?:[ \t].*\n?)*)/m
+        or return 0;
+    return $type =~ /^(nfs|cifs|cephfs|rbd|iscsi|iscsidirect|glusterfs)$/ || $body =~ /^\s+shared\s+1/m;
+}
+
+sub refuse_local_resources {
+    my ($config) = @_;
+    for my $key (sort keys %$config) {
+        my $value = $config->{$key};
+        if ($key =~ /^mp\d+$/ && $value =~ m{^(?:volume=)?(/[^,]*)} && $value !~ /(^|,)shared=1(,|$)/) {
+            my $kind = $value =~ m{^(?:volume=)?/dev/} ? 'device' : 'bind';
+            abort("cannot migrate local $kind mount point '$key'\n");
+        }
+        my ($volume, $storage) = $key =~ /^(?:ide|sata|scsi)\d+$/ ? $value =~ m{^(?:file=)?(([\w.-]+):iso/[^,]*)} : ();
+        if ($volume && !is_shared($storage)) {
+            report("can't migrate local disk '$volume': local cdrom image\n");
+            report("ERROR: Problem found while scanning volumes - can't migrate VM - check log\n");
+            report("aborting phase 1 - cleanup resources\n");
+            abort("Problem found while scanning volumes - can't migrate VM - check log\n");
+        }
+    }
+}
+
+sub migrate {
+    my ($type, $id, $target) = @_;
+    my $config = PVE::StandIn::config($type, $id);
+    my $tag = $config->{tags} // '';
+    my ($here, $there) = map { PVE::StandIn::config_path($type, $id, $_) } undef, $target;
+    my $no_quorum = "unable to open file '$here.tmp.$$' - Permission denied\n";
+    report("starting migration of $type $id to node '$target'\n");
+    refuse_local_resources($config);
+    PVE::StandIn::set_lock($type, $id, 'migrate');
+    select(undef, undef, undef, 0.05) while -e "$PVE::StandIn::ROOT/run/hold-migration";
+    fail("online migrate failure - no quorum\n", "failed to clear migrate lock: $no_quorum") if $tag eq 'cut-while-preparing';
+    if ($tag eq 'cut-before-copy') {
+        PVE::QemuServer::Monitor::mon_cmd($id, 'migrate');
+        fail($no_quorum);
+    }
+    if ($tag eq 'cut-after-switch') {
+        rename($here, $there) or die "failed to move config to node '$target': $!\n";
+        PVE::StandIn::kill_guest($id);
+        fail("failed to clear migrate lock: ssh exited with 255\n");
+    }
+    # The task tries only once to remove its lock.
+    eval { PVE::StandIn::set_lock($type, $id); 1 } or fail("failed to clear migrate lock: $@");
+    fail("online migrate failure - the stand-in cannot copy memory\n") if PVE::StandIn::pid_of($id);
+    rename($here, $there) or fail("failed to move config to node '$target': $!\n");
+    fail("removing local copy of the volume failed\n") if $tag eq 'unclean';
+    report("migration finished successfully (duration 00:00:01)\n");
+}
+
+# A lock is refused in the caller, and everything else in the task.
+sub task {
+    my ($task, $type, $id, $target) = @_;
+    PVE::StandIn::check_lock($type, $id) if -e PVE::StandIn::config_path($type, $id);
+    return PVE::StandIn::task($task, $id, sub { migrate($type, $id, $target) });
+}
+1;
