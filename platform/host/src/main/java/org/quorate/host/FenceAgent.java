@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,19 @@ public final class FenceAgent {
 
     /** How long one action may take. The agents give up by themselves after 20 s unless their parameters say otherwise. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** What an agent needs besides its wait for the power to go off. */
+    private static final Duration LOGIN_TIME = Duration.ofMinutes(1);
+
+    private static final String AZURE = "fence_azure_arm";
+    private static final String AZURE_POWER_TIMEOUT = "150";
+
+    /**
+     * fence_virsh types {@code virsh domstate PLUG} into a shell on the hypervisor, and takes most answers for "off". After this addition
+     * to the plug, it says "on" unless the domain has lost its memory. A domain that is saved or has migrated is "shut off" too.
+     */
+    private static final String UNLESS_DESTROYED =
+            " --reason | grep -qE '^shut off .(shutdown|destroyed|crashed|failed)' || echo running";
 
     private static final int STATUS_OFF = 2;
     private static final int MAX_ERROR_CHARACTERS = 300;
@@ -31,7 +45,14 @@ public final class FenceAgent {
      */
     public FenceAgent(Path program, Map<String, String> parameters) {
         this.program = program;
-        this.parameters = parameters;
+        this.parameters = new LinkedHashMap<>(parameters);
+        // With this parameter, even if it is 0, the agent says "off" once the network is cut. Without it, it waits for
+        // the power.
+        this.parameters.keySet().removeIf(key -> name().equals(AZURE) && key.matches("network[-_]fencing"));
+    }
+
+    private String name() {
+        return String.valueOf(program.getFileName());
     }
 
     /**
@@ -53,9 +74,36 @@ public final class FenceAgent {
     /**
      * Asks the device whether the node has power, and switches nothing.
      *
-     * @throws IOException if the device does not say
+     * @throws IOException if the device does not say, or if its "off" may mean that a VM is suspended
      */
     public boolean isOn() throws IOException {
+        boolean isOn = reportsOn();
+        if (!isOn) {
+            requireNotSuspended();
+        }
+        return isOn;
+    }
+
+    private void requireNotSuspended() throws IOException {
+        if (FenceAgentSuitability.takesSuspendedForOff(name())
+                && !(name().equals("fence_virsh") && isDomainDestroyed())) {
+            throw new IOException(
+                    name() + " reports the VM as off, but would say the same of a suspended one, which can continue;"
+                            + " power the VM off at its hypervisor, discard any saved state, and run 'ha-manager confirm-off'");
+        }
+    }
+
+    private boolean isDomainDestroyed() throws IOException {
+        Map<String, String> strict = new LinkedHashMap<>(parameters);
+        // A domain that this hypervisor does not know may run on another one.
+        strict.keySet().removeIf(key -> key.matches("missing[-_]as[-_]off"));
+        strict.replaceAll((key, value) -> key.matches("plug|port")
+                ? value.replaceAll("^\"(.*)\"$", "$1").replace(",", UNLESS_DESTROYED + ',') + UNLESS_DESTROYED
+                : value);
+        return !new FenceAgent(program, strict).reportsOn();
+    }
+
+    private boolean reportsOn() throws IOException {
         Subprocess.ProcessResult result = run("status");
         if (result.status() != 0 && result.status() != STATUS_OFF) {
             throw failure("status", result);
@@ -77,9 +125,21 @@ public final class FenceAgent {
         if (result.status() != 0) {
             throw failure("off", result);
         }
-        if (isOn()) {
-            throw new IOException(program.getFileName() + " reports that the node is still on");
+        if (reportsOn()) {
+            throw new IOException(name() + " reports that the node is still on");
         }
+        // An agent that finds a VM suspended does nothing, and prints "Already OFF". This line means that it has cut
+        // the power itself.
+        if (!new String(result.output(), UTF_8).contains("Success: Powered OFF")) {
+            requireNotSuspended();
+        }
+    }
+
+    /** Returns how long the action {@code off} may take, which is longer than the agent's own wait for the power. */
+    Duration offTimeout() {
+        String seconds = parameters.getOrDefault("power_timeout", name().equals(AZURE) ? AZURE_POWER_TIMEOUT : "");
+        Duration needed = seconds.matches("\\d{1,3}") ? LOGIN_TIME.plusSeconds(Long.parseLong(seconds)) : TIMEOUT;
+        return needed.compareTo(TIMEOUT) > 0 ? needed : TIMEOUT;
     }
 
     private Subprocess.ProcessResult run(String action) throws IOException {
@@ -93,7 +153,7 @@ public final class FenceAgent {
         ProcessBuilder builder = Subprocess.builder(List.of(program.toString()));
         // Debian's agents would begin each error with a warning about a deprecated module.
         builder.environment().put("PYTHONWARNINGS", "ignore");
-        return Subprocess.run(builder, input.toString().getBytes(UTF_8), TIMEOUT);
+        return Subprocess.run(builder, input.toString().getBytes(UTF_8), action.equals("off") ? offTimeout() : TIMEOUT);
     }
 
     private IOException failure(String action, Subprocess.ProcessResult result) {

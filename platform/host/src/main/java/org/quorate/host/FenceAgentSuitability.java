@@ -15,13 +15,19 @@ final class FenceAgentSuitability {
     /** Knows the agents whose metadata does not show their fault, and the two common ones even where they cannot run. */
     static Optional<String> objectionToName(String agent) {
         return switch (agent) {
-            case "fence_scsi", "fence_mpath" -> Optional.of(FABRIC);
+            case "fence_scsi", "fence_mpath", "fence_aws_vpc_net" -> Optional.of(FABRIC);
             case "fence_sbd" ->
                 Optional.of("its status only shows a message on a disk, whether or not sbd runs on the node");
             case "fence_crosslink" -> Optional.of("it reports a node as off whenever a ping fails");
-            case "fence_ack_manual", "fence_evacuate" -> Optional.of("it does not control the power of a node");
+            case "fence_ack_manual", "fence_evacuate", "fence_compute" ->
+                Optional.of("it does not control the power of a node");
             default -> Optional.empty();
         };
+    }
+
+    /** Returns whether the agent also says "off" for a VM that is suspended, saved or paused, and that can continue with its services. */
+    static boolean takesSuspendedForOff(String agent) {
+        return agent.matches("fence_(virsh|vbox|vmware(_rest|_soap|_vcloud)?|ovm|skalar|nutanix_ahv)");
     }
 
     /** Examines the output of the action {@code metadata}. A site's own script may have none, and is judged by its test alone. */
