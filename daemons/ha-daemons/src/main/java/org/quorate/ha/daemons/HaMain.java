@@ -18,6 +18,7 @@ import org.quorate.ha.daemons.containment.ForeignWork;
 import org.quorate.ha.daemons.guest.GuestDriver;
 import org.quorate.ha.daemons.guest.ProxmoxPerl;
 import org.quorate.ha.daemons.history.HaHistory;
+import org.quorate.ha.daemons.linux.DeadMappingCleaner;
 import org.quorate.ha.daemons.linux.GuardFrames;
 import org.quorate.ha.daemons.linux.LinuxMachine;
 import org.quorate.ha.daemons.linux.LinuxMountPoint;
@@ -121,6 +122,7 @@ public final class HaMain {
             releaseWaitingStarts();
         });
         Thread.ofPlatform().daemon().name("heap").start(this::shrinkHeap);
+        DeadMappingCleaner.start(line -> journal.log(Level.WARNING, line));
         SystemdNotify.fromEnvironment().ready();
         HaDaemon.Outcome outcome = daemon.run(this::isNeeded);
         if (outcome == HaDaemon.Outcome.IDLE) {

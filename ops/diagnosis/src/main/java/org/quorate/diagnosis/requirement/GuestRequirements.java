@@ -45,7 +45,9 @@ record GuestRequirements(Inspection inspection, String node, UnaryOperator<Strin
             if (volume.startsWith("/")) {
                 inspection.require("the path", volume);
             } else if (volume.contains(":")) {
-                volume(sid, volume.strip());
+                boolean isTpmState =
+                        config.lines().anyMatch(line -> line.startsWith("tpmstate") && line.contains(volume));
+                volume(sid, volume.strip(), isTpmState || !ServiceIds.migratesLive(sid));
             }
         }
         for (String line : Inspection.matches("(?m)^((?:hostpci|usb)\\d+:.*)", config)) {
@@ -65,7 +67,7 @@ record GuestRequirements(Inspection inspection, String node, UnaryOperator<Strin
         }
     }
 
-    private void volume(String sid, String volume) throws IOException {
+    private void volume(String sid, String volume, boolean needsDevice) throws IOException {
         String id = volume.substring(0, volume.indexOf(':'));
         String storage = section("storage.cfg", "\\w+: *" + Pattern.quote(id));
         if (storage.isEmpty() && id.equals("local")) {
@@ -78,6 +80,7 @@ record GuestRequirements(Inspection inspection, String node, UnaryOperator<Strin
             inspection.problem("storage.cfg does not enable the storage " + id);
             return;
         }
+        new CephRequirements(inspection).volume(storage, needsDevice || isOn(storage, "krbd"));
         String name = volume.substring(id.length() + 1);
         String path = property(storage, "path");
         if (storage.matches("(?s)(" + LOCAL_TYPE + "):.*") && !isOn(storage, "shared")) {

@@ -9,6 +9,7 @@ record MountRequirements(Inspection inspection) {
     private static final Pattern TAG = Pattern.compile("(?i)(?:-[ul] *|(?:--)?(?:uuid|label)[= ])(.+)");
 
     void inspect(String source, String type) throws IOException {
+        new CephRequirements(inspection).mount(source, type);
         if (type.matches("nfs4?|cifs|glusterfs")) {
             inspection.require("the mount helper", "/sbin/mount." + type);
             return;
