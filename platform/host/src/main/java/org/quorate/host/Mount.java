@@ -67,6 +67,11 @@ public record Mount(
                 !isWritable || fields.group(5).startsWith("ro") || options.contains("emergency_ro"));
     }
 
+    /** Returns whether a program serves this file system. */
+    public boolean isFuse() {
+        return type.startsWith("fuse") && !type.equals("fusectl");
+    }
+
     /** Returns the mount that contains an absolute path without symbolic links. Of two on one point, the later hides the earlier. */
     public static Optional<Mount> containing(String path, List<Mount> mounts) {
         return mounts.stream()

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,13 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** Finds the shared storage that the processes of units and VMs have open. It never touches a mount, because that could hang. */
+/** Finds the shared storage that the processes of units and VMs have open for writing. It never touches a mount, because that could hang. */
 public final class SharedStorageScan {
-    private static final Pattern MOUNT_ID = Pattern.compile("^mnt_id:\\s*(\\d+)$", Pattern.MULTILINE);
-
     private final Path root;
 
     /** Creates a scan of this machine. */
@@ -71,49 +66,27 @@ public final class SharedStorageScan {
 
     private Optional<String> storageOf(Path process, NodeStorage node) throws IOException {
         Set<String> mountIds = new HashSet<>();
-        for (Path descriptor : KernelFiles.list(process.resolve("fd"))) {
-            String target;
-            Matcher id;
-            try {
-                target = Files.readSymbolicLink(descriptor).toString();
-                if (!target.startsWith("/")) {
-                    continue;
-                }
-                id = MOUNT_ID.matcher(
-                        read(process.resolve("fdinfo").resolve(String.valueOf(descriptor.getFileName()))));
-            } catch (NoSuchFileException closed) {
+        for (OpenDescriptor descriptor : OpenDescriptor.of(process)) {
+            if (descriptor.isReadOnly()) {
                 continue;
             }
-            Optional<BlockDevice> device = BlockDevice.ofName(root.resolve("sys"), target);
-            Optional<String> kind = device.isPresent() ? device.get().network() : Optional.empty();
+            Optional<BlockDevice> device = BlockDevice.ofName(root.resolve("sys"), descriptor.target());
+            Optional<String> kind = device.isPresent() ? node.describeIfShared(device.get()) : Optional.empty();
             if (kind.isPresent()) {
-                return Optional.of(target + " (" + kind.get() + ")");
+                return Optional.of(descriptor.target() + " (" + kind.get() + ")");
             }
-            if (id.find()) {
-                mountIds.add(id.group(1));
-            }
+            mountIds.add(descriptor.mountId());
         }
         List<Mount> mounts = Mount.seenBy(process);
         Mount.containing(Files.readSymbolicLink(process.resolve("cwd")).toString(), mounts)
                 .ifPresent(mount -> mountIds.add(mount.id()));
         for (Mount mount : mounts) {
-            Optional<String> kind = mountIds.contains(mount.id()) ? describe(mount, node) : Optional.empty();
+            Optional<String> kind = mountIds.contains(mount.id()) ? node.describeIfShared(mount) : Optional.empty();
             if (kind.isPresent()) {
                 return Optional.of(mount.point() + " (" + kind.get() + ")");
             }
         }
         return Optional.empty();
-    }
-
-    private static Optional<String> describe(Mount mount, NodeStorage node) throws IOException {
-        return switch (node.kindOf(mount)) {
-            case LOCAL -> Optional.empty();
-            case SHARED -> node.networkOf(mount);
-            case UNKNOWN ->
-                node.needsUnmount(mount)
-                        ? Optional.of(mount.source() + ", which is not mounted at boot")
-                        : Optional.empty();
-        };
     }
 
     private static String read(Path file) throws IOException {

@@ -61,6 +61,7 @@ public final class HaFixture {
     List<PmxcfsControl.AwaitedNode> awaited = List.of();
     Runnable duringPause = () -> {};
     Optional<String> openSharedStorage = Optional.empty();
+    List<String> resetConditions = List.of();
     HaHost.UnitExaminer units = (_, _) -> Optional.empty();
     HaHost.AddressExaminer addresses = (_, _) -> false;
     boolean isTerminal;
@@ -256,6 +257,11 @@ public final class HaFixture {
             @Override
             public Optional<String> sharedStorageOf(String sid) {
                 return openSharedStorage;
+            }
+
+            @Override
+            public List<String> resetConditions(boolean mayMount) {
+                return resetConditions;
             }
 
             @Override

@@ -6,6 +6,7 @@ import static org.quorate.cli.ha.HaFixture.WEB;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,6 +131,24 @@ class HaServiceOptionsTest {
         assertThat(cluster.read(UNITS))
                 .contains("on-isolation freeze", "state stopped")
                 .doesNotContain("fenced");
+    }
+
+    @Test
+    void addAnnouncesTheResetsThatStorageCauses() throws IOException {
+        cluster.write("storage.cfg", "rbd: ceph\n\nrbd: mapped\n\tkrbd 1\n\nnfs: images\n\nvendor: array\n");
+        cluster.write("nodes/node1/qemu-server/100.conf", "ide2: images:iso/a.iso,media=cdrom\nscsi0: ceph:a\n");
+        cluster.write(
+                "nodes/node2/qemu-server/103.conf",
+                "tpmstate0: ceph:a\nscsi0: mapped:b\nscsi1: images:c\nscsi2: array:d\n");
+        cluster.write("nodes/node1/lxc/200.conf", "rootfs: ceph:a\n");
+
+        assertThat(cluster.run("add 100").err()).isEmpty();
+        assertThat(cluster.run("add 103").err())
+                .contains("is reset if", "ceph (rbd)", "mapped (rbd)", "images (nfs)", "array (vendor)");
+        assertThat(cluster.run("add 200").err()).contains("ct:200 is reset, because");
+        cluster.resetConditions = List.of("tank is still imported");
+        assertThat(cluster.run("add systemd:new.service").err())
+                .contains("When node1 is cut off, it is reset if tank is still imported.");
     }
 
     @Test

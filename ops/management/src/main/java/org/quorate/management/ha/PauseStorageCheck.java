@@ -2,28 +2,14 @@ package org.quorate.management.ha;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.quorate.ha.HaException;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.config.ServiceOptions;
-import org.quorate.ha.store.PveStore;
 import org.quorate.management.ValidatedParameters;
-import org.quorate.management.conf.SectionConfig;
 
 /** Refuses {@code on-isolation freeze} for a service on shared storage, to which the kernel could write after a takeover. */
 record PauseStorageCheck(HaFiles files, HaHost host) {
     static final String OVERRIDE = "storage-is-fenced";
-
-    /** The types in storage.cfg that are shared without the flag {@code shared}. {@code zfs} is ZFS over iSCSI. */
-    private static final Set<String> SHARED_TYPES =
-            Set.of("cephfs", "cifs", "drbd", "glusterfs", "iscsi", "iscsidirect", "nfs", "rbd", "zfs");
-
-    /** A line of a guest's file for a writable disk, with the id of its storage. */
-    private static final Pattern DISK = Pattern.compile(
-            "^(?:rootfs|(?:efidisk|ide|mp|sata|scsi|tpmstate|virtio)\\d+):(?!.*media=cdrom) *(?:file=|volume=)?([\\w.-]+):",
-            Pattern.MULTILINE);
 
     void check(String sid, ValidatedParameters parameters) {
         if (!parameters.text(ServiceOptions.ON_ISOLATION).strip().equals(OnIsolation.FREEZE.word())
@@ -40,20 +26,8 @@ record PauseStorageCheck(HaFiles files, HaHost host) {
     }
 
     private Optional<String> configured(String sid) {
-        String home = files.members.guestHomes().get(sid);
-        if (home == null) {
-            return Optional.empty();
-        }
-        Set<String> used = DISK.matcher(
-                        host.files().read(PveStore.guestPath(sid, home)).orElse(""))
-                .results()
-                .map(disk -> disk.group(1))
-                .collect(Collectors.toSet());
-        return SectionConfig.parse(host.files().read("storage.cfg").orElse("")).stream()
-                .filter(storage -> used.contains(storage.id()))
-                .filter(storage -> SHARED_TYPES.contains(storage.type())
-                        || storage.text("shared").equals("1"))
-                .map(storage -> storage.id() + " (" + storage.type() + ")")
+        return GuestDisk.sharedOf(sid, files, host).stream()
+                .map(GuestDisk::storage)
                 .findFirst();
     }
 

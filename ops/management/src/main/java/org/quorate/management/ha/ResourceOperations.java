@@ -114,6 +114,8 @@ record ResourceOperations(HaFiles files, HaHost host) {
             write(file, Section.of(ServiceIds.type(sid), ServiceIds.name(sid)), parameters, verdict);
         });
         verdict.notes().forEach(console::warn);
+        Optional.ofNullable(files.store.readResources().bySid().get(sid))
+                .ifPresent(added -> new ResetNotice(files, host).of(added).forEach(console::warn));
         warnOfExposure(parameters, console);
     }
 

@@ -1,9 +1,6 @@
 package org.quorate.ha.daemons.containment;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,23 +9,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.host.BlockDevice;
 import org.quorate.host.Mount;
 import org.quorate.host.NodeStorage;
+import org.quorate.host.OpenDescriptor;
 import org.quorate.host.StorageKind;
 
 /** Verifies that the kernel has nothing left to write to shared storage on behalf of contained services. A reset would drop that. */
 final class SharedStorage {
-    /** The places of FUSE file systems that cache no writes: pmxcfs, and those that imitate files of the kernel. */
-    private static final Pattern UNCACHED_FUSE =
-            Pattern.compile("/etc/pve|/var/lib/lxcfs|/(proc|sys)/.*|/dev/watchdog");
-
-    private static final String MOUNT_ID = "mnt_id:\t";
-
     /** What a mount means for a service that is to stay paused. */
     enum Locality {
         LOCAL,
@@ -40,7 +31,7 @@ final class SharedStorage {
     private final Path root;
     private final String syncProgram;
 
-    /** The device numbers of the file systems in which the killed processes had files open. */
+    /** The device numbers of the file systems in which the killed processes had files open for writing. */
     private final Set<String> usedFileSystems = new HashSet<>();
 
     private final Set<BlockDevice> usedDevices = new HashSet<>();
@@ -51,17 +42,7 @@ final class SharedStorage {
     private record Snapshot(NodeStorage node, List<Mount> mounts, Map<BlockDevice, Path> devices) {
         static Snapshot of(Path root) throws IOException {
             NodeStorage node = new NodeStorage(root);
-            List<Mount> mounts = new ArrayList<>();
-            for (Mount mount : node.mounts()) {
-                // No other node can use a ZFS pool while it is imported here, so a flush would protect nothing.
-                if (mount.isWritable()
-                        && !isUncached(mount)
-                        && !mount.type().equals("zfs")
-                        && node.kindOf(mount) != StorageKind.LOCAL) {
-                    mounts.add(mount);
-                }
-            }
-            return new Snapshot(node, mounts, node.rawDevicesThatMayBeShared());
+            return new Snapshot(node, node.mountsThatMayBeShared(), node.rawDevicesThatMayBeShared());
         }
 
         /** Returns whether another file system is mounted over this one, so that its path leads elsewhere. */
@@ -94,14 +75,6 @@ final class SharedStorage {
         return beforeKill;
     }
 
-    private static boolean isFuse(Mount mount) {
-        return mount.type().startsWith("fuse");
-    }
-
-    private static boolean isUncached(Mount mount) {
-        return isFuse(mount) && UNCACHED_FUSE.matcher(mount.point()).matches();
-    }
-
     /** Judges each mount that a process sees. It touches none of the file systems. */
     Map<Mount, Locality> classify(String pid) throws IOException {
         NodeStorage node = beforeKill().node();
@@ -110,8 +83,9 @@ final class SharedStorage {
         for (Mount mount : Mount.seenBy(root.resolve("proc/" + pid))) {
             StorageKind kind = node.kindOf(mount);
             // A flush does not wait for the daemon of a FUSE file system.
-            boolean canSettle =
-                    isFuse(mount) ? isUncached(mount) : kind == StorageKind.SHARED && !node.needsUnmount(mount);
+            boolean canSettle = mount.isFuse()
+                    ? node.isUncachedFuse(mount)
+                    : kind == StorageKind.SHARED && !mount.type().equals("zfs") && !node.needsUnmount(mount);
             if (kind == StorageKind.LOCAL) {
                 all.put(mount, Locality.LOCAL);
             } else if (onHost.contains(mount.device()) && (canSettle || !mount.isWritable())) {
@@ -130,29 +104,40 @@ final class SharedStorage {
             try {
                 noteDescriptors(root.resolve("proc/" + pid), storage);
             } catch (IOException exited) {
-                // Its writes may still be under way, on any of them.
-                storage.mounts().forEach(mount -> usedFileSystems.add(mount.device()));
+                // Its writes may still be under way, on any of those that a flush reaches.
+                storage.mounts().stream()
+                        .filter(mount -> !mount.isFuse())
+                        .forEach(mount -> usedFileSystems.add(mount.device()));
             }
         }
     }
 
+    /**
+     * A descriptor that is read-only, such as that of an attached ISO image, has no write in flight, so its server need not answer. Dirty
+     * pages from another descriptor that was closed are covered like those of all storage that is not noted.
+     */
     private void noteDescriptors(Path process, Snapshot storage) throws IOException {
-        Set<String> lines = new HashSet<>();
-        try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(process.resolve("fd"))) {
-            for (Path descriptor : descriptors) {
-                String target = Files.readSymbolicLink(descriptor).toString();
-                if (target.equals("anon_inode:[io_uring]")) {
-                    usedIoUring = true;
-                } else if (target.startsWith("/dev/")) {
-                    storage.node().deviceAt(descriptor).ifPresent(usedDevices::add);
-                } else if (target.startsWith("/") && !storage.mounts().isEmpty()) {
-                    lines.addAll(Files.readAllLines(process.resolve("fdinfo/" + descriptor.getFileName()), ISO_8859_1));
+        Set<String> mountIds = new HashSet<>();
+        for (OpenDescriptor descriptor : OpenDescriptor.of(process)) {
+            if (descriptor.target().equals("anon_inode:[io_uring]")) {
+                usedIoUring = true;
+            } else if (!descriptor.isReadOnly()) {
+                mountIds.add(descriptor.mountId());
+                if (descriptor.target().startsWith("/dev/")) {
+                    storage.node().deviceAt(descriptor.link()).ifPresent(usedDevices::add);
                 }
             }
         }
+        List<Mount> seen = Mount.seenBy(process);
+        if (storage.mounts().stream().anyMatch(Mount::isFuse)) {
+            // No flush finds what a closed file has left in a FUSE daemon, so weaker evidence of use counts there.
+            Mount.containing(Files.readSymbolicLink(process.resolve("cwd")).toString(), seen)
+                    .filter(Mount::isFuse)
+                    .ifPresent(mount -> mountIds.add(mount.id()));
+        }
         // Another mount namespace has other ids for the same file systems, except in inherited descriptors.
-        Stream.concat(Mount.seenBy(process).stream(), storage.mounts().stream())
-                .filter(mount -> lines.contains(MOUNT_ID + mount.id()))
+        Stream.concat(seen.stream(), storage.mounts().stream())
+                .filter(mount -> mountIds.contains(mount.id()))
                 .forEach(mount -> usedFileSystems.add(mount.device()));
     }
 
@@ -161,26 +146,29 @@ final class SharedStorage {
      * has failed, or if nothing is left to write and the services had nothing open there. Storage that was not noted is covered too,
      * because a process may have closed it, or died, just before.
      *
-     * @throws IOException if a file system that may be on a shared disk is still mounted, or if the writes do not end
+     * @throws IOException if a file system or pool that may be on a shared disk is still in use, or if the writes do not end
      */
     void settle() throws IOException {
         beforeKill = null;
         Snapshot storage = Snapshot.of(root);
+        List<String> unreleased = storage.node().unreleased();
+        if (!unreleased.isEmpty()) {
+            throw new IOException(unreleased.getFirst());
+        }
         if (storage.isAllLocal()) {
             return;
         }
         List<String> usedPoints = new ArrayList<>();
         List<String> otherPoints = new ArrayList<>();
         for (Mount mount : storage.mounts()) {
-            if (storage.node().needsUnmount(mount)) {
-                throw new IOException(mount.source() + " is still mounted on " + mount.point()
-                        + ", and may be a shared disk; if only this node uses it, add it to /etc/fstab");
-            }
             boolean isShared = storage.node().kindOf(mount) == StorageKind.SHARED;
             boolean isUsed = usedFileSystems.contains(mount.device());
-            if (isShared && isUsed) {
+            if (isUsed && storage.node().mayWriteBack(mount)) {
+                throw new IOException("the FUSE file system on " + mount.point()
+                        + " is still mounted, and may send the writes of a service later");
+            } else if (isShared && isUsed) {
                 usedPoints.add(mount.point());
-            } else if (isShared || isUsed || !isFuse(mount)) {
+            } else if (isShared || !mount.isFuse()) {
                 // The rest are mounts such as those of a desktop session, which root cannot even open.
                 otherPoints.add(mount.point());
             }
@@ -189,13 +177,22 @@ final class SharedStorage {
         // A block device keeps its dirty pages after a close if anything else has it open.
         List<String> usedNodes = new ArrayList<>();
         List<String> otherNodes = new ArrayList<>();
-        storage.devices()
-                .forEach(
-                        (device, node) -> (usedDevices.contains(device) ? usedNodes : otherNodes).add(node.toString()));
+        Set<String> secondaries =
+                usedDevices.stream().anyMatch(device -> device.name().startsWith("drbd"))
+                        ? DrbdRoles.secondaries(root)
+                        : Set.of();
+        storage.devices().forEach((device, node) -> {
+            if (!secondaries.contains(device.name())) {
+                (usedDevices.contains(device) ? usedNodes : otherNodes).add(node.toString());
+            }
+        });
         new CacheFlush(syncProgram, usedPoints, usedNodes).requireAnswers();
         new CacheFlush(syncProgram, otherPoints, otherNodes).requireClean();
         if (storage.mounts().stream().anyMatch(storage::isHidden)) {
             CacheFlush.everything(syncProgram);
+        }
+        if (storage.mounts().stream().anyMatch(mount -> mount.type().equals("fuse.rclone"))) {
+            new RcloneCaches(root.resolve("proc")).requireUploaded();
         }
     }
 

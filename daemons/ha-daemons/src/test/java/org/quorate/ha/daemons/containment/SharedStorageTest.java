@@ -3,6 +3,7 @@ package org.quorate.ha.daemons.containment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -177,6 +178,110 @@ class SharedStorageTest {
         storage.noteOpenFiles(List.of("7"));
         storage.settle();
         assertThat(root.resolve("sync.calls")).hasContent("[--file-system -- /mnt/a b]");
+    }
+
+    private void program(String path, String script) throws IOException {
+        write(path, "#!/bin/sh\n" + script + "\n");
+        assertThat(root.resolve(path).toFile().setExecutable(true)).isTrue();
+    }
+
+    @Test
+    void aPoolOnASharedDiskMustBeExportedEvenIfNothingOfItIsMounted() throws IOException {
+        Path names = Files.createDirectories(root.resolve("sys/class/block"));
+        Files.createSymbolicLink(names.resolve("sdb"), disk("8:16", ISCSI));
+        Files.createSymbolicLink(names.resolve("sdc"), disk("8:32", SATA));
+        write("proc/spl/kstat/zfs/tank/state", "ONLINE\n");
+        program("sbin/zpool", "printf 'tank\\t1G\\n\\t/dev/sdb\\t1G\\n'");
+        assertThatIOException()
+                .isThrownBy(storage("", "")::settle)
+                .withMessage("the ZFS pool tank, which is on /dev/sdb (iSCSI), is still imported");
+        program("sbin/zpool", "printf 'tank\\t1G\\n\\t/dev/sdc\\t1G\\n'");
+        assertThatNoException().isThrownBy(storage("30 20 0:60 / /tank rw - zfs tank rw\n", "exit 1")::settle);
+    }
+
+    @Test
+    void anImageThatIsOpenForReadingNeedsNoAnswerButDirtyPagesStillDo() throws IOException {
+        openOnNfs("/mnt/a b/debian.iso");
+        write("proc/7/fdinfo/0", "pos:\t0\nflags:\t02100000\nmnt_id:\t30\n");
+        SharedStorage clean = storage(NFS, "[ $# = 0 ]");
+        clean.noteOpenFiles(List.of("7"));
+        assertThatNoException().isThrownBy(clean::settle);
+        assertThatIOException().isThrownBy(storage(NFS, "exit 1")::settle);
+
+        write("proc/7/fdinfo/0", "pos:\t0\nflags:\t02100002\nmnt_id:\t30\n");
+        SharedStorage written = storage(NFS, "[ $# = 0 ]");
+        written.noteOpenFiles(List.of("7"));
+        assertThatIOException().isThrownBy(written::settle);
+    }
+
+    @Test
+    void onlyAFuseFileSystemThatTheServiceWritesToMustBeUnmounted() throws IOException {
+        String mounts = """
+                30 20 0:50 / /mnt/cloud rw - fuse.s3fs s3fs rw
+                31 20 0:51 / /etc/pve rw - fuse /dev/fuse rw
+                32 20 0:52 / /var/lib/lxcfs rw - fuse.lxcfs lxcfs rw
+                """;
+        openOnNfs("/etc/pve/a");
+        write("proc/7/mountinfo", ROOT + mounts);
+        write("proc/7/fdinfo/0", "flags:\t01\nmnt_id:\t31\n");
+        Path directory = Files.createSymbolicLink(root.resolve("proc/7/cwd"), Path.of("/"));
+        SharedStorage storage = storage(mounts, "");
+        storage.noteOpenFiles(List.of("7"));
+        assertThatNoException().isThrownBy(storage::settle);
+
+        write("proc/7/fdinfo/0", "flags:\t01\nmnt_id:\t30\n");
+        storage.noteOpenFiles(List.of("7"));
+        assertThatIOException().isThrownBy(storage::settle).withMessageContaining("FUSE file system on /mnt/cloud");
+        write("proc/self/mountinfo", ROOT);
+        assertThatNoException().isThrownBy(storage::settle);
+
+        write("proc/7/fdinfo/0", "flags:\t01\nmnt_id:\t20\n");
+        Files.delete(directory);
+        Files.createSymbolicLink(directory, Path.of("/mnt/cloud/work"));
+        SharedStorage working = storage(mounts, "");
+        working.noteOpenFiles(List.of("7"));
+        assertThatIOException().isThrownBy(working::settle).withMessageContaining("FUSE file system on /mnt/cloud");
+    }
+
+    @Test
+    void aClosedFileMustHaveLeftRclonesCache() throws IOException {
+        SharedStorage storage = storage("30 20 0:50 / /mnt/cloud rw - fuse.rclone s3: rw\n", "");
+        write("proc/9/comm", "rclone\n");
+        write("proc/9/cmdline", "rclone\0mount\0");
+        write("proc/9/environ", "HOME=/root\0");
+        write("proc/9/root/root/.cache/rclone/vfsMeta/s3/a", "{\n\t\"Dirty\": true\n}");
+        assertThatIOException().isThrownBy(storage::settle).withMessage("rclone has not uploaded s3/a yet");
+        write("proc/9/cmdline", "rclone\0mount\0--cache-dir\0/cache\0");
+        write("proc/9/root/cache/vfsMeta/s3/b", "{\n\t\"Dirty\": false\n}");
+        assertThatNoException().isThrownBy(storage::settle);
+    }
+
+    @Test
+    void aDrbdDeviceThatRefusesAFlushMustBeSecondary() throws IOException, InterruptedException {
+        Path node = Files.createDirectories(root.resolve("dev")).resolve("drbd7");
+        assumeTrue(
+                new ProcessBuilder("mknod", node.toString(), "b", "147", "7")
+                                .start()
+                                .waitFor()
+                        == 0,
+                "this needs root");
+        disk("147:7", "virtual/block/drbd7");
+        // The guard follows only descriptors that point into /dev.
+        openOnNfs("/dev/.." + node);
+        SharedStorage storage = storage("", "[ $# = 0 ]");
+        storage.noteOpenFiles(List.of("7"));
+        assertThatIOException().as("without drbdsetup").isThrownBy(storage::settle);
+        String state = """
+                echo 'exists resource name:other role:Secondary suspended:no
+                exists device name:other volume:0 minor:70 disk:UpToDate
+                exists resource name:vm role:%s suspended:quorum
+                exists connection name:vm peer-node-id:1 conn-name:b connection:Connecting role:Secondary
+                exists device name:vm volume:0 minor:7 disk:UpToDate quorum:no'
+                """;
+        program("sbin/drbdsetup", state.formatted("Primary"));
+        assertThatIOException().isThrownBy(storage::settle).withMessageContaining("have not ended");
+        program("sbin/drbdsetup", state.formatted("Secondary"));
+        assertThatNoException().isThrownBy(storage::settle);
     }
 
     @Test

@@ -1,0 +1,46 @@
+package org.quorate.management.ha;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.ha.OnIsolation;
+import org.quorate.ha.ResourceType;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.Resource;
+
+/** Announces the resets that an isolation can cause because of a new resource and its storage. */
+record ResetNotice(HaFiles files, HaHost host) {
+    List<String> of(Resource resource) {
+        String sid = resource.sid();
+        OnIsolation chosen = resource.options().onIsolation();
+        if (chosen == OnIsolation.FREEZE || ResourceType.Trait.STATELESS.appliesTo(sid)) {
+            return List.of();
+        }
+        List<GuestDisk> disks = GuestDisk.sharedOf(sid, files, host);
+        if (chosen == OnIsolation.RESET) {
+            // The examination of a unit has said so. A container on local storage is added as silently as by Proxmox,
+            // which resets too.
+            return disks.isEmpty()
+                    ? List.of()
+                    : List.of("A node that is cut off with " + sid + " is reset, because it has on-isolation reset.");
+        }
+        List<String> notes = new ArrayList<>();
+        for (GuestDisk disk : disks) {
+            String prefix = "A node that is cut off with " + sid + " is reset";
+            if (disk.client() == GuestDisk.Client.FUSE) {
+                notes.add(prefix + ", because the storage " + disk.storage() + " is a FUSE file system.");
+            } else if (disk.client() == GuestDisk.Client.KERNEL) {
+                notes.add(prefix + " if its kernel cannot finish the writes to the storage " + disk.storage() + '.');
+            }
+        }
+        String node = files.members.localNode();
+        try {
+            host.agents()
+                    .resetConditions(ServiceIds.isHostService(sid))
+                    .forEach(condition -> notes.add("When " + node + " is cut off, it is reset if " + condition + '.'));
+        } catch (IOException e) {
+            notes.add("The storage of " + node + " could not be examined, and may cause a reset: " + e.getMessage());
+        }
+        return notes;
+    }
+}
