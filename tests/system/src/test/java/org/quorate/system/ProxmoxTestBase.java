@@ -20,6 +20,7 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
     private static final String INSTALL = "apt-get -y install /media/quorate-proxmox.deb";
     private static final String DAEMONS = "systemctl show -p InvocationID corosync pve-cluster";
     private static final String RUNS_QUORATE = "grep -qs org.quorate /proc/$(pidof corosync)/cmdline";
+    private static final String STILL_PROXMOX = "QR-SVC-021";
     private static final String LOSSES = "journalctl -u corosync | grep -c non-primary; true";
 
     private String standIns = "";
@@ -73,7 +74,7 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
         note(report);
         assertThat(report)
                 .contains("on 3 of 3 nodes", "the package for it is quorate-proxmox")
-                .doesNotContain("quorate-api");
+                .doesNotContain("quorate-api", STILL_PROXMOX);
         assertThat(one.output(DAEMONS)).isEqualTo(before);
         one.output("! test -e ~/.ssh/known_hosts && rm -r /etc/pve ~/.ssh/id_ed25519*");
         List.of(two, three).forEach(other -> other.output("rm ~/.ssh/authorized_keys"));
@@ -103,7 +104,11 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
             BootedMachine other = machine.equals(one) ? two : one;
             String losses = other.output(LOSSES);
             // The stand-in for pmxcfs mounts nothing, so the package cannot rule out that HA is in use.
-            machine.output(INSTALL + " && " + RESTART + " && " + RUNS_QUORATE);
+            machine.output(INSTALL);
+            if (machine.equals(one)) {
+                one.await("quorate doctor | grep " + STILL_PROXMOX);
+            }
+            machine.output(RESTART + " && " + RUNS_QUORATE);
             machine.await("corosync-quorumtool -s | grep -q '^Nodes: *3$' && touch /etc/pve/word");
             machine.output("quorate pvecm updatecerts");
             assertThat(other.output(LOSSES)).isEqualTo(losses);
@@ -140,6 +145,24 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
     @Test
     @MachineTestStep(from = "switched", to = "switched")
     @Order(4)
+    void theDoctorNamesAnotherNodeThatStillRunsProxmoxsCorosync() {
+        three.output("mkdir -p /run/systemd/system/corosync.service.d; cd /run/systemd/system/corosync.service.d;"
+                + ": >quorate.conf && systemctl daemon-reload && systemctl restart corosync && rm quorate.conf"
+                + " && systemctl daemon-reload && ! " + RUNS_QUORATE);
+        assertOneCluster(one, two, three);
+        one.await("quorate doctor --cluster | grep -A 12 'pvhp3.* still runs Proxmox.s corosync' | grep " + RESTART);
+
+        one.output("quorate rolling restart --yes --nodes pvhp3");
+
+        three.output(RUNS_QUORATE);
+        assertThat(one.run("quorate doctor --cluster").stdout())
+                .contains("on 3 of 3 nodes")
+                .doesNotContain(STILL_PROXMOX);
+    }
+
+    @Test
+    @MachineTestStep(from = "switched", to = "switched")
+    @Order(5)
     void upgradesOfTheirsAndOursKeepQuorate() {
         String losses = two.output(LOSSES);
         one.output(standIns + "build_pve_cluster " + proxmox() + ".1.9; dpkg -i /root/stand-ins/pve-cluster.deb;"
@@ -155,7 +178,7 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
 
     @Test
     @MachineTestStep(from = "switched", to = "switched")
-    @Order(5)
+    @Order(6)
     void withHaNothingIsRestartedUnlessEveryWatchdogIsSafe() {
         one.output(
                 "mkdir -p /etc/pve/ha; echo 'vm: 100' >/etc/pve/ha/resources.cfg; touch /root/ha; systemctl restart pve-ha-lrm");
@@ -189,7 +212,7 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
 
     @Test
     @MachineTestStep(from = "switched", to = "switched")
-    @Order(6)
+    @Order(7)
     void removalIsRefusedWhileTheDatabaseCannotBeCompleted() {
         two.output(
                 "cd /var/lib; systemctl stop pve-cluster && cp -a pve-cluster /root && mount -t tmpfs -o size=50m state pve-cluster"
@@ -205,12 +228,14 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
 
     @Test
     @MachineTestStep(from = "switched")
-    @Order(7)
+    @Order(8)
     void removalGoesBackWithACompleteDatabase() {
         String losses = two.output(LOSSES);
         // A killed pmxcfs leaves the change in its write-ahead log.
-        one.output("echo last >/etc/pve/last-word && systemctl kill -s KILL pve-cluster; systemctl stop pve-cluster;"
-                + "apt-get -y purge quorate-proxmox");
+        one.output("echo last >/etc/pve/last-word && systemctl kill -s KILL pve-cluster; systemctl stop pve-cluster");
+        // The directory is what Quorate's HA manager has left in an earlier boot.
+        assertThat(one.output("mkdir -p /var/lib/quorate/ha; apt-get -y purge quorate-proxmox"))
+                .doesNotContain("HA leases");
         one.await("corosync-quorumtool -s | grep -q '^Nodes: *3$'");
         one.output("! " + RUNS_QUORATE
                 + " && ! pidof pmxcfs quorate-api && systemctl is-active pve-cluster pveproxy pve-ha-lrm");

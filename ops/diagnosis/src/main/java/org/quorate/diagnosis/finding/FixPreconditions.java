@@ -27,7 +27,7 @@ record FixPreconditions(ClusterFacts cluster) {
 
     /** Matches what can disturb the other nodes too. */
     private static final Pattern DISRUPTS = Pattern.compile(
-            "systemctl (restart|stop|disable --now) |cfgtool -[RH]|quorumtool -e|corosync\\.conf|authkey|/etc/hosts|pvecm (leave|delnode|qdevice)|rm -r ");
+            "systemctl (restart|stop|disable --now) |restart-daemons|cfgtool -[RH]|quorumtool -e|corosync\\.conf|authkey|/etc/hosts|pvecm (leave|delnode|qdevice)|rm -r ");
 
     private static final Pattern NEEDS_QUORUM = Pattern.compile(
             ">/etc/pve/|rm -r '?/etc/pve/|pvecm (updatecerts|delnode|qdevice|rotate|invite)|ha-manager (set|cleanup|crm-command)");
