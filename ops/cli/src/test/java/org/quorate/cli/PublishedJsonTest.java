@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -50,6 +51,7 @@ import org.quorate.diagnosis.preflight.NodeLoss;
 import org.quorate.diagnosis.preflight.Obstacle;
 import org.quorate.diagnosis.preflight.Preflight;
 import org.quorate.diagnosis.preflight.PreflightJson;
+import org.quorate.diagnosis.preflight.ReplicaAge;
 import org.quorate.management.firewall.FirewallDialect;
 import org.quorate.management.rolling.state.RollingPlan;
 import org.quorate.management.rolling.state.RollingState;
@@ -159,8 +161,14 @@ final class PublishedJsonTest {
 
     private void addAPreflight() throws IOException {
         List<Obstacle> obstacles = List.of(new Obstacle(Obstacle.Kind.START, "b", "on b, the user web does not exist"));
+        List<ReplicaAge> replicas = List.of(
+                new ReplicaAge("b", "tank:vm-100-disk-0", OptionalLong.of(300), Optional.empty()),
+                new ReplicaAge("b", "tank:vm-100-disk-1", OptionalLong.empty(), Optional.of(obstacles.getFirst())));
         NodeLoss loss = new NodeLoss(
-                "a", OptionalInt.of(20), obstacles, List.of(new Failover("vm:100", "b", 0, obstacles, obstacles)));
+                "a",
+                OptionalInt.of(20),
+                obstacles,
+                List.of(new Failover("vm:100", "b", 0, obstacles, obstacles, replicas)));
         add(PreflightJson.of(Optional.of(new Preflight(List.of(loss), obstacles)))
                 .toString());
         add(PreflightJson.of(Optional.empty()).toString());

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.agent.dashboard.HaPanel.Status;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.preflight.Failover;
@@ -38,6 +39,7 @@ record FailoverPanel(Status summary, List<Loss> losses, List<Doubt> doubts) {
                 preflight.losses().stream()
                         .flatMap(loss -> loss.services().stream())
                         .flatMap(service -> service.allObstacles()
+                                .filter(each -> each.kind() != Obstacle.Kind.REPLICA)
                                 .map(each ->
                                         new Doubt(service.sid(), each.node(), TextFormatting.printable(each.text()))))
                         .toList());
@@ -52,6 +54,11 @@ record FailoverPanel(Status summary, List<Loss> losses, List<Doubt> doubts) {
     }
 
     private static String outcome(NodeLoss loss) {
+        if (loss.services().stream()
+                .flatMap(each -> each.obstacles().stream())
+                .anyMatch(each -> each.kind() == Obstacle.Kind.REPLICA)) {
+            return "services may lose data or stay down";
+        }
         if (loss.readiness() != Readiness.READY) {
             return loss.readiness() == Readiness.UNKNOWN ? "the outcome is unknown" : "services may stay down";
         }
@@ -70,8 +77,8 @@ record FailoverPanel(Status summary, List<Loss> losses, List<Doubt> doubts) {
                 .toList()) {
             String nowhere = service.readiness() == Readiness.UNKNOWN ? "unknown" : "no node";
             lines.add(service.sid() + " → " + (service.target().isEmpty() ? nowhere : service.target())
-                    + service.allObstacles()
-                            .map(obstacle -> "; " + obstacle.text())
+                    + Stream.concat(service.allObstacles().map(Obstacle::text), service.remarks())
+                            .map(text -> "; " + text)
                             .collect(Collectors.joining()));
         }
         lines.replaceAll(TextFormatting::printable);

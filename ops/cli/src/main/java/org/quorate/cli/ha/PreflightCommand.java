@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -161,11 +162,18 @@ record PreflightCommand(
             }
             for (Failover service : loss.services()) {
                 OptionalInt seconds = loss.secondsOf(service);
+                OptionalLong lost = service.lostSeconds();
                 Readiness readiness = loss.readinessOf(service);
                 lines.add("  " + service.sid() + (service.target().isEmpty() ? "" : " goes to " + service.target())
-                        + (seconds.isPresent() ? " in about " + seconds.getAsInt() + " s" : "") + ": "
+                        + (seconds.isPresent() ? " in about " + seconds.getAsInt() + " s" : "")
+                        + (lost.isPresent()
+                                ? ", and loses the last " + TextFormatting.duration(1000 * lost.getAsLong())
+                                        + " of its data"
+                                : "")
+                        + ": "
                         + readiness.words());
                 service.allObstacles().forEach(each -> lines.add("    " + describe(each)));
+                service.remarks().forEach(each -> lines.add("    " + each));
             }
             if (loss.services().stream().anyMatch(each -> loss.secondsOf(each).isPresent())) {
                 ha.ifPresent(overview -> lines.addAll(lockDelays(overview.state(), loss.node())));

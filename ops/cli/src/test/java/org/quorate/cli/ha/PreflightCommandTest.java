@@ -32,9 +32,10 @@ class PreflightCommandTest {
 
     private static ClusterFacts facts(String problems, boolean isPending, String guard) throws IOException {
         String json = """
-                {"tree": {"state": "WRITABLE"},
+                {"taken_ms": 36000000, "tree": {"state": "WRITABLE"},
                  "ring": {"settings": {}, "quorate": true, "members": [1, 2], "votes": {"total": 3, "quorum": 2, "of_members": {"1": 1, "2": 1}}},
-                 "ha": {"state": {"master": "b", "nodes": [{"name": "a", "mode": "active", "armed": true}, {"name": "b", "mode": "active"}],
+                 "ha": {"state": {"master": "b", "master_ms": 36000000,
+                   "nodes": [{"name": "a", "lrm_ms": 36000000, "mode": "active", "armed": true}, {"name": "b", "lrm_ms": 36000000, "mode": "active"}],
                    "services": [{"id": "vm:100", "node": "a", "state": "started", "requested": "started", "running": true}]}},
                  "preflight": {"superseded": %s,
                    "placements": [{"service": "vm:100", "from": "a", "to": "b"}], "services": [{"id": "vm:100"%s}]}}
@@ -77,6 +78,35 @@ class PreflightCommandTest {
                 The services would survive the loss of any one node.
                 """);
         assertThat(result.status()).isZero();
+    }
+
+    @Test
+    void itSaysHowMuchDataAFailoverWouldLose() throws IOException {
+        String replicas = """
+                , "needs_replicas": true, "replicas": [{"volume": "tank:vm-100-disk-0", "snapshot_ms": 35580000},
+                  {"volume": "tank:vm-100-disk-1", "snapshot_ms": %d, "risk": "%s"}]""";
+        HaFixture.Result fresh = run("preflight", replicas.formatted(35_700_000, ""));
+        assertThat(fresh.out()).contains("""
+                  vm:100 goes to b in about 130 s, and loses the last 7 min of its data: ready
+                    on b, the replica of tank:vm-100-disk-0 is 7 min old
+                    on b, the replica of tank:vm-100-disk-1 is 5 min old
+                """);
+        assertThat(fresh.status()).isZero();
+
+        HaFixture.Result overdue = run("preflight", replicas.formatted(25_200_000, "is overdue"));
+        assertThat(overdue.out()).contains("""
+                  vm:100 goes to b, and loses the last 3 h of its data: at risk
+                    ! on b, the replica of tank:vm-100-disk-1 is 3 h old, and is overdue
+                """);
+        assertThat(overdue.status()).isEqualTo(2);
+
+        assertThat(run("preflight", replicas.formatted(0, "is missing")).out())
+                .contains("vm:100 goes to b: at risk", "! on b, the replica of tank:vm-100-disk-1 is missing");
+        assertThat(run("preflight --json", replicas.formatted(0, "is missing")).out())
+                .contains(
+                        "\"kind\":\"replica\"",
+                        "{\"node\":\"b\",\"volume\":\"tank:vm-100-disk-0\",\"status\":\"ready\",\"age_seconds\":420}",
+                        "\"status\":\"at_risk\",\"age_seconds\":null}");
     }
 
     @Test

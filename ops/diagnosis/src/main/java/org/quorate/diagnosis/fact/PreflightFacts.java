@@ -3,6 +3,7 @@ package org.quorate.diagnosis.fact;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one node contributes to the forecast of failovers. It covers the services whose requested state is
@@ -63,6 +64,8 @@ public record PreflightFacts(
      * @param memoryKib the memory that it uses, or is configured to; 0 if that is not known
      * @param memoryLimitKib its {@code MemoryMax=}; 0 if it has none
      * @param startMs how long its start took, if it runs here; otherwise 0
+     * @param needsReplicas whether it is a guest with disks on local ZFS; {@code null} from a release that examines no replicas
+     * @param replicas on a standby, the replicas of those disks that a job sends here
      */
     public record Service(
             String id,
@@ -75,12 +78,25 @@ public record PreflightFacts(
             List<Port> ports,
             long memoryKib,
             long memoryLimitKib,
-            long startMs) {
+            long startMs,
+            @Nullable Boolean needsReplicas,
+            List<Replica> replicas) {
         /** Returns the result for a service that needs nothing of its node. */
         public static Service withoutNeeds(String id) {
-            return new Service(id, List.of(), List.of(), List.of(), List.of(), Map.of(), Map.of(), List.of(), 0, 0, 0);
+            return new Service(
+                    id, List.of(), List.of(), List.of(), List.of(), Map.of(), Map.of(), List.of(), 0, 0, 0, false,
+                    List.of());
         }
     }
+
+    /**
+     * The copy of a guest's disk on this node.
+     *
+     * @param snapshotMs when its newest replication snapshot was taken, in ms since the epoch; 0 if that is not known
+     * @param risk a predicate such as "is missing"; empty if the replica has no known fault
+     * @param doubt a predicate that says why it cannot be judged; empty if it can
+     */
+    public record Replica(String volume, long snapshotMs, String risk, String doubt) {}
 
     /**
      * A path as a user sees it.

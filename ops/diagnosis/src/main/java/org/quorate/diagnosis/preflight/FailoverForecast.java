@@ -110,7 +110,7 @@ final class FailoverForecast {
                         "it starts after " + sid + ", which may not start"));
             }
         }
-        return new Failover(own.sid(), own.target(), seconds, obstacles, own.elsewhere());
+        return new Failover(own.sid(), own.target(), seconds, obstacles, own.elsewhere(), own.replicas());
     }
 
     private Optional<PreflightFacts.Placement> placement(HaClusterState.Service service) {
@@ -121,7 +121,7 @@ final class FailoverForecast {
         PreflightFacts.Placement placement = placement(service).orElse(null);
         if (placement == null) {
             return new Failover(
-                    service.id(), "", 0, List.of(notInspected(ha.source().name())), List.of());
+                    service.id(), "", 0, List.of(notInspected(ha.source().name())), List.of(), List.of());
         }
         String target = placement.to();
         List<Obstacle> obstacles = new ArrayList<>(
@@ -136,11 +136,15 @@ final class FailoverForecast {
                         Obstacle.Kind.STATE,
                         "it has not recovered from a failure: " + failure.reason())));
         List<Obstacle> elsewhere = new ArrayList<>();
-        placement.allowed().stream()
-                .filter(node -> !node.equals(target)
-                        && !placement.barred().contains(node)
-                        && absence(node).isEmpty())
-                .forEach(node -> elsewhere.addAll(obstaclesOn(node, service, memoryKib(service, node))));
+        List<ReplicaAge> replicas = new ArrayList<>(replicasOn(target, service, obstacles));
+        for (String node : placement.allowed()) {
+            if (!node.equals(target)
+                    && !placement.barred().contains(node)
+                    && absence(node).isEmpty()) {
+                elsewhere.addAll(obstaclesOn(node, service, memoryKib(service, node)));
+                replicas.addAll(replicasOn(node, service, elsewhere));
+            }
+        }
         // Only the present node knows the ports and the memory that the service needs.
         inspection(service.node(), service.id())
                 .ifPresentOrElse(
@@ -156,7 +160,31 @@ final class FailoverForecast {
         long startMs = inspection(service.node(), service.id())
                 .map(PreflightFacts.Service::startMs)
                 .orElse(0L);
-        return new Failover(service.id(), target, (int) ((startMs + 500) / 1000), obstacles, elsewhere);
+        return new Failover(service.id(), target, (int) ((startMs + 500) / 1000), obstacles, elsewhere, replicas);
+    }
+
+    /**
+     * Returns the replicas on a standby, and adds their faults to the obstacles. They concern only a failover, because a planned
+     * migration replicates first.
+     */
+    private List<ReplicaAge> replicasOn(String node, HaClusterState.Service service, List<Obstacle> obstacles) {
+        PreflightFacts.Service standby = inspection(node, service.id()).orElse(null);
+        if (standby == null) {
+            return List.of();
+        }
+        NodeFacts facts = requireNonNull(nodes.get(node));
+        if (standby.needsReplicas() == null
+                && nodes.keySet().stream()
+                        .flatMap(other -> inspection(other, service.id()).stream())
+                        .anyMatch(other -> Boolean.TRUE.equals(other.needsReplicas()))) {
+            obstacles.add(Obstacle.on(
+                    node, Obstacle.Kind.UNKNOWN, "the release " + facts.version() + " does not examine replicas"));
+        }
+        List<ReplicaAge> replicas = standby.replicas().stream()
+                .map(replica -> ReplicaAge.of(node, replica, facts.takenMs()))
+                .toList();
+        replicas.forEach(replica -> replica.obstacle().ifPresent(obstacles::add));
+        return replicas;
     }
 
     private void collectChain(HaClusterState.Service service, Set<String> chain) {

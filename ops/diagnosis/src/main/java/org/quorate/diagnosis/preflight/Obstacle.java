@@ -25,6 +25,8 @@ public record Obstacle(Kind kind, String node, String text) {
         /** An earlier service of the start order is at risk. */
         PREREQUISITE,
         MEMORY,
+        /** The replica of a guest's disk is missing or overdue. A planned migration replicates first. */
+        REPLICA,
         EARLIER_FAILURE,
         /** A fact is missing. */
         UNKNOWN

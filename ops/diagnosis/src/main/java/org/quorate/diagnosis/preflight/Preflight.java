@@ -67,7 +67,8 @@ public record Preflight(List<NodeLoss> losses, List<Obstacle> obstacles) {
     }
 
     /**
-     * Returns what stands against moving these services to a node together. Rules and maintenance are not considered.
+     * Returns what stands against moving these services to a node together. Rules and maintenance are not considered, and neither is the
+     * state of a replica, which a migration renews.
      *
      * @return the obstacles by service id; a service that is not meant to run has none
      */
@@ -131,7 +132,8 @@ public record Preflight(List<NodeLoss> losses, List<Obstacle> obstacles) {
             case UNKNOWN -> "It is not known whether every service can fail over.";
             case AT_RISK ->
                 vital.isEmpty()
-                        ? "Not every node that may run a service can start it."
+                        ? "Not every node that may run a service can start it"
+                                + (byService(Obstacle.Kind.REPLICA).isEmpty() ? "." : " with current data.")
                         : "The loss of " + String.join(" or ", vital) + " would put services at risk.";
         };
     }

@@ -42,6 +42,17 @@ public final class PreflightJson {
                     .put("seconds", boxed(loss.secondsOf(service)));
             add(each.putArray("obstacles"), service.obstacles());
             add(each.putArray("elsewhere"), service.elsewhere());
+            ArrayNode replicas = each.putArray("replicas");
+            service.replicas()
+                    .forEach(replica -> replicas.addObject()
+                            .put("node", replica.node())
+                            .put("volume", replica.volume())
+                            .put("status", lower(Readiness.of(replica.obstacle().stream())))
+                            .put(
+                                    "age_seconds",
+                                    replica.seconds().isPresent()
+                                            ? replica.seconds().getAsLong()
+                                            : null));
         }
     }
 

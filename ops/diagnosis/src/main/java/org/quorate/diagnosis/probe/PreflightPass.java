@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -97,7 +99,8 @@ final class PreflightPass {
                 resources.bySid().values().stream()
                         .filter(Resource::isManaged)
                         .map(Resource::sid)
-                        .toList());
+                        .toList(),
+                ZonedDateTime.now(ZoneId.systemDefault()));
         List<PreflightFacts.Service> inspected = inspect(
                 requirements,
                 resources,

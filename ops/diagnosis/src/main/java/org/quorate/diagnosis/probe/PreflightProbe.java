@@ -134,8 +134,11 @@ final class PreflightProbe {
     private static long pauseAfter(Result result, boolean isRoutine) {
         if (isRoutine
                 && result.facts().services().stream()
-                        .allMatch(each ->
-                                each.problems().isEmpty() && each.untested().isEmpty())) {
+                        .allMatch(each -> each.problems().isEmpty()
+                                && each.untested().isEmpty()
+                                && each.replicas().stream()
+                                        .allMatch(replica -> replica.risk().isEmpty()
+                                                && replica.doubt().isEmpty()))) {
             return ROUTINE_PAUSE.toNanos();
         }
         return Math.clamp(PAUSE_FACTOR * result.tookNanos(), LEAST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos());

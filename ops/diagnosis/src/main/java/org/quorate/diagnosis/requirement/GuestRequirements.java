@@ -1,6 +1,7 @@
 package org.quorate.diagnosis.requirement;
 
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -15,9 +16,12 @@ import org.quorate.host.Mount;
  *
  * @param files the contents of the files of /etc/pve, which are empty for a missing one
  */
-record GuestRequirements(Inspection inspection, String node, UnaryOperator<String> files, RrdFigures figures) {
+record GuestRequirements(
+        Inspection inspection, String node, UnaryOperator<String> files, RrdFigures figures, ZfsReplicas replicas) {
     private static final String VOLUME = "(?:ide|sata|scsi|virtio|efidisk|tpmstate|mp)\\d+|rootfs|hookscript";
     private static final String LOCAL_TYPE = "dir|btrfs|lvm|lvmthin|zfspool";
+    private static final String OFF = "(?i:0|off|no|false)";
+    private static final String DEFAULT_SCHEDULE = "*/15";
     private static final double FULL_FRACTION = 0.999;
 
     void inspect(String sid, String home) throws IOException {
@@ -34,20 +38,23 @@ record GuestRequirements(Inspection inspection, String node, UnaryOperator<Strin
         double usedBytes = figures.usedBytes(sid);
         inspection.memoryKib =
                 (long) (usedBytes > 0 ? usedBytes : RrdFigures.memoryBytes(property(config, "memory:"))) / 1024;
+        List<String> disks = Inspection.matches("(?m)^(?:" + VOLUME + "|dev\\d+): *(.+)", config);
+        inspection.needsReplicas =
+                disks.stream().map(GuestRequirements::volumeOf).anyMatch(this::needsReplica);
         if (inspection.isHome) {
             return;
         }
         for (String bridge : Inspection.matches("(?m)^net\\d+:.*\\bbridge=([^,\\s]+)", config)) {
             inspection.requireBridge(bridge);
         }
-        for (String volume : Inspection.matches(
-                "(?m)^(?:" + VOLUME + "|dev\\d+): *(?:.*\\b(?:file|volume|path)=)?([^,\n]+)", config)) {
+        for (String disk : disks) {
+            String volume = volumeOf(disk);
             if (volume.startsWith("/")) {
                 inspection.require("the path", volume);
             } else if (volume.contains(":")) {
                 boolean isTpmState =
                         config.lines().anyMatch(line -> line.startsWith("tpmstate") && line.contains(volume));
-                volume(sid, volume.strip(), isTpmState || !ServiceIds.migratesLive(sid));
+                volume(sid, home, disk, isTpmState || !ServiceIds.migratesLive(sid));
             }
         }
         for (String line : Inspection.matches("(?m)^((?:hostpci|usb)\\d+:.*)", config)) {
@@ -67,12 +74,35 @@ record GuestRequirements(Inspection inspection, String node, UnaryOperator<Strin
         }
     }
 
-    private void volume(String sid, String volume, boolean needsDevice) throws IOException {
+    private static String volumeOf(String disk) {
+        return disk.replaceFirst("^(?:.*\\b(?:file|volume|path)=)?([^,]*).*", "$1")
+                .strip();
+    }
+
+    /** Returns the section of storage.cfg for a volume, which is empty if there is none. */
+    private String storageOf(String volume) {
+        String id = volume.split(":", 2)[0];
+        String storage = section("storage.cfg", "[\\w-]+: *" + Pattern.quote(id));
+        return storage.isEmpty() && id.equals("local") ? "dir: local\n path /var/lib/vz" : storage;
+    }
+
+    /** The plug-in of a third party can declare its whole type as shared, which storage.cfg does not show. */
+    private static boolean isLocal(String storage) {
+        return !isOn(storage, "shared")
+                && (storage.matches("(?s)(" + LOCAL_TYPE + "):.*")
+                        || property(storage, "shared").matches(OFF));
+    }
+
+    /** A start creates the volume of cloud-init again. */
+    private boolean needsReplica(String volume) {
+        String storage = storageOf(volume);
+        return storage.startsWith("zfspool:") && isLocal(storage) && !volume.endsWith("-cloudinit");
+    }
+
+    private void volume(String sid, String home, String disk, boolean needsDevice) throws IOException {
+        String volume = volumeOf(disk);
         String id = volume.substring(0, volume.indexOf(':'));
-        String storage = section("storage.cfg", "\\w+: *" + Pattern.quote(id));
-        if (storage.isEmpty() && id.equals("local")) {
-            storage = "dir: local\n path /var/lib/vz";
-        }
+        String storage = storageOf(volume);
         String nodes = property(storage, "nodes");
         if (storage.isEmpty()
                 || isOn(storage, "disable")
@@ -83,10 +113,13 @@ record GuestRequirements(Inspection inspection, String node, UnaryOperator<Strin
         new CephRequirements(inspection).volume(storage, needsDevice || isOn(storage, "krbd"));
         String name = volume.substring(id.length() + 1);
         String path = property(storage, "path");
-        if (storage.matches("(?s)(" + LOCAL_TYPE + "):.*") && !isOn(storage, "shared")) {
+        Optional<String> job = needsReplica(volume) ? jobToThisNode(sid, home) : Optional.empty();
+        if (job.isPresent()) {
+            replica(disk, storage, job.get());
+        } else if (isLocal(storage)) {
             if (name.matches("(iso|snippets)/.*")) {
                 inspection.require("the file", path + (name.startsWith("iso") ? "/template/" : "/") + name);
-            } else if (!name.contains("cloudinit") && !(storage.startsWith("zfspool") && isReplicated(sid))) {
+            } else if (!name.contains("cloudinit")) {
                 inspection.problem(
                         "the volume " + volume + " is neither on shared storage nor replicated to this node");
             }
@@ -110,11 +143,38 @@ record GuestRequirements(Inspection inspection, String node, UnaryOperator<Strin
         }
     }
 
-    private boolean isReplicated(String sid) {
+    /** After a failover, a job still names the guest's new node as its target, and runs toward its former source. */
+    private Optional<String> jobToThisNode(String sid, String home) {
         return sections("replication.cfg", "local: *" + ServiceIds.name(sid) + "-\\d+").stream()
-                .anyMatch(job -> !isOn(job, "disable")
-                        && List.of(property(job, "target"), property(job, "source"))
-                                .contains(node));
+                .filter(job -> property(job, property(job, "target").equals(home) ? "source" : "target")
+                        .equals(node))
+                .min(Comparator.comparing(job -> whyIdle(job).isPresent()));
+    }
+
+    private static Optional<String> whyIdle(String job) {
+        if (!property(job, "remove_job").isEmpty()) {
+            return Optional.of("is being removed");
+        }
+        return isOn(job, "disable") ? Optional.of("is disabled") : Optional.empty();
+    }
+
+    /** What no run of the job would fix is a problem, and so also stands against a planned move. */
+    private void replica(String disk, String storage, String job) {
+        String volume = volumeOf(disk);
+        if (disk.matches("(.*,)?replicate=" + OFF + "\\s*(,.*)?")) {
+            inspection.problem("the volume " + volume + " is not replicated, because it has replicate=0");
+            return;
+        }
+        whyIdle(job)
+                .ifPresent(reason -> inspection.problem("the replication job "
+                        + Inspection.matches("^local: *(\\S+)", job).getFirst() + ' ' + reason));
+        String schedule = property(job, "schedule");
+        try {
+            inspection.replica(replicas.examine(
+                    volume, property(storage, "pool"), schedule.isEmpty() ? DEFAULT_SCHEDULE : schedule));
+        } catch (IOException e) {
+            inspection.untested("the replicas cannot be listed: " + e.getMessage());
+        }
     }
 
     private String section(String file, String header) {
@@ -126,7 +186,7 @@ record GuestRequirements(Inspection inspection, String node, UnaryOperator<Strin
     }
 
     private static String property(String section, String key) {
-        return String.join("", Inspection.matches("(?m)^[ \t]*" + key + "[ \t]+(\\S+)", section));
+        return String.join("", Inspection.matches("(?m)^[ \t]*" + key + "[ \t]+(.*\\S)", section));
     }
 
     private static boolean isOn(String section, String key) {

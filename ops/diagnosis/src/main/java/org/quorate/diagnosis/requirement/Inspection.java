@@ -1,6 +1,7 @@
 package org.quorate.diagnosis.requirement;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,10 +43,12 @@ final class Inspection {
     long memoryKib;
     long memoryLimitKib;
     long startMs;
+    boolean needsReplicas;
 
     private final Set<String> problems = new LinkedHashSet<>();
     private final Set<String> untested = new LinkedHashSet<>();
     private final Set<PreflightFacts.PathState> paths = new LinkedHashSet<>();
+    private final List<PreflightFacts.Replica> replicas = new ArrayList<>();
     private final Set<String> missing = new HashSet<>();
     private final Map<String, String> userIds = new TreeMap<>();
 
@@ -136,14 +139,24 @@ final class Inspection {
     /** Notes a path that is needed if the service's node has it. */
     void compare(String user, String path) throws IOException {
         if (paths.size() < MAX_PATHS && !VOLATILE.matcher(path).matches()) {
-            stat(user, path).filter(state -> !paths.contains(state)).ifPresent(state -> {
-                if (machine.admitsPath()) {
-                    paths.add(state);
-                } else {
-                    untested("the services name more than " + InspectedMachine.MAX_PATHS + " paths");
-                }
-            });
+            stat(user, path)
+                    .filter(state -> !paths.contains(state) && hasRoom())
+                    .ifPresent(paths::add);
         }
+    }
+
+    void replica(PreflightFacts.Replica replica) {
+        if (hasRoom()) {
+            replicas.add(replica);
+        }
+    }
+
+    private boolean hasRoom() {
+        boolean hasRoom = machine.admitsPath();
+        if (!hasRoom) {
+            untested("the services have more than " + InspectedMachine.MAX_PATHS + " paths and replicas");
+        }
+        return hasRoom;
     }
 
     /**
@@ -237,7 +250,9 @@ final class Inspection {
                 List.copyOf(ports),
                 memoryKib,
                 memoryLimitKib,
-                startMs);
+                startMs,
+                needsReplicas,
+                List.copyOf(replicas));
     }
 
     /** A program may quote a line of its configuration, and every local user can read the facts. */

@@ -1,6 +1,7 @@
 package org.quorate.diagnosis.requirement;
 
 import java.io.IOException;
+import java.time.ZonedDateTime;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,6 +36,7 @@ public final class ServiceRequirements {
     private static final int MAX_LISTENERS = 1000;
 
     private final InspectedMachine machine;
+    private final ZfsReplicas replicas;
     private final String node;
     private final UnaryOperator<String> files;
     private final RrdFigures figures;
@@ -48,6 +50,7 @@ public final class ServiceRequirements {
      * @param node the name of this node
      * @param files returns the content of a file of /etc/pve, or an empty string
      * @param managed the ids of all services that HA manages
+     * @param now the time in the zone of this machine
      * @throws IOException if the mounts cannot be listed
      */
     public ServiceRequirements(
@@ -55,9 +58,11 @@ public final class ServiceRequirements {
             String node,
             UnaryOperator<String> files,
             RrdFigures figures,
-            Collection<String> managed)
+            Collection<String> managed,
+            ZonedDateTime now)
             throws IOException {
         machine = new InspectedMachine(runner);
+        replicas = new ZfsReplicas(machine, now);
         this.node = node;
         this.files = files;
         this.figures = figures;
@@ -100,7 +105,7 @@ public final class ServiceRequirements {
                 address(inspection, IpAddress.of(name), resource.options().networkInterface());
             case OCF -> new OcfRequirements(inspection, resource, "/usr/lib/ocf").inspect();
             case VM, CT ->
-                new GuestRequirements(inspection, node, files, figures)
+                new GuestRequirements(inspection, node, files, figures, replicas)
                         .inspect(resource.sid(), Objects.requireNonNullElse(resource.home(), home));
         }
         if (resource.options().check() instanceof HealthCheck.Command(String line)) {

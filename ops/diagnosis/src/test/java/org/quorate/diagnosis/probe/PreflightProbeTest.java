@@ -72,6 +72,16 @@ class PreflightProbeTest {
     }
 
     @Test
+    void aRoutineCollectionSoonLooksAtAMissingReplicaAgain() throws IOException {
+        PreflightFacts missing = FactsJson.MAPPER.readValue(
+                "{\"services\": [{\"replicas\": [{\"risk\": \"is missing\"}]}]}", PreflightFacts.class);
+        isRoutine = true;
+        probe.read("a", () -> missing, isRoutine, ProbeDeadline.of(Duration.ofMinutes(1)));
+        elapse(60);
+        assertThat(passesAfterReading("a", 0)).isEqualTo(1);
+    }
+
+    @Test
     void aPassThatBeginsToHangIsUnknownAndIsNotStartedTwice() throws IOException {
         passesAfterReading("a", 0);
         elapse(5);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.ZonedDateTime;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,9 +31,8 @@ class ServiceRequirementsTest {
     Path directory;
 
     private final Map<String, String> units = new HashMap<>();
-    private final Map<String, String> files = new HashMap<>(Map.of(
-            "storage.cfg",
-            """
+    private final Map<String, String> files = new HashMap<>(
+            Map.of("storage.cfg", """
             rbd: ceph
 
             nfs: down
@@ -42,14 +42,16 @@ class ServiceRequirementsTest {
             nfs: elsewhere
             \tnodes a,c
 
-            zfspool: tank
+            drbd: plugin
+
+            my-san: declared
+            \tshared 1
+
+            my-san: private
+            \tshared 0
 
             lvmthin: thin
-            """,
-            "replication.cfg",
-            "local: 100-0\n\ttarget b\n",
-            "mapping/pci.cfg",
-            "gpu\n\tmap id=1:2,node=a\n\nnic\n\tmap node=b,path=1\n"));
+            """, "mapping/pci.cfg", "gpu\n\tmap id=1:2,node=a\n\nnic\n\tmap node=b,path=1\n"));
 
     private final Set<String> activeUnits = new HashSet<>();
 
@@ -88,13 +90,14 @@ class ServiceRequirementsTest {
 
     private ServiceRequirements pass() throws IOException {
         String rrd =
-                "pve2-node/b:1\npve2-storage/b/ceph:1:9:1\npve2-storage/b/full:1:9:9\npve2-storage/b/tank:1:9:1\npve2-storage/b/thin:1:9:1";
+                "pve2-node/b:1\npve2-storage/b/ceph:1:9:1\npve2-storage/b/full:1:9:9\npve2-storage/b/plugin:1:9:1\npve2-storage/b/declared:1:9:1\npve2-storage/b/private:1:9:1\npve2-storage/b/thin:1:9:1";
         return new ServiceRequirements(
                 this::run,
                 "b",
                 path -> files.getOrDefault(path, ""),
                 new RrdFigures(rrd, Set.of(), Map.of()),
-                List.of("systemd:app.service"));
+                List.of("systemd:app.service"),
+                ZonedDateTime.parse("2027-01-04T12:00Z"));
     }
 
     private PreflightFacts.Service unit(String properties) throws IOException {
@@ -222,7 +225,9 @@ class ServiceRequirementsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             scsi0: ceph:vm-100-disk-0,size=8G | none
-            scsi0: tank:vm-100-disk-0 | none
+            scsi0: plugin:pm-1f_100 | none
+            scsi0: declared:vm-100-disk-0 | none
+            scsi0: private:vm-100-disk-0 | neither on shared storage nor replicated
             ide2: none,media=cdrom | none
             ide2: thin:vm-100-cloudinit,media=cdrom | none
             unused0: thin:vm-100-disk-0 | none
