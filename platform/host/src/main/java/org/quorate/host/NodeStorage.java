@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.quorate.host.systemd.Systemctl;
 
 /**
  * Decides the {@link StorageKind} of this machine's file systems and block devices, from the mounts that it had at one moment. It never
@@ -56,11 +55,7 @@ public final class NodeStorage {
 
     /** Examines the machine whose /proc, /sys, /dev and /etc are below this directory. */
     public NodeStorage(Path root) throws IOException {
-        this(root, Systemctl.LOCAL);
-    }
-
-    NodeStorage(Path root, Systemctl systemctl) throws IOException {
-        zfs = new ZfsPools(root, systemctl);
+        zfs = new ZfsPools(root);
         dev = root.resolve("dev");
         sys = root.resolve("sys");
         mounts = Mount.seenBy(root.resolve("proc/self"));

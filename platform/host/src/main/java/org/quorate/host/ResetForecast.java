@@ -7,18 +7,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Says for which of this machine's storage the guard would let it be reset. It reads the same lists of {@link NodeStorage} as the guard. */
-public final class ResetForecast {
+/**
+ * Says for which of this machine's storage the guard would let it be reset, from the same lists of {@link NodeStorage} that the guard
+ * reads. Each condition is a clause that can follow "if".
+ *
+ * @param forHostServices also covers disks that are idle now, because a service could mount one or import a pool from it
+ */
+public record ResetForecast(List<String> forGuests, List<String> forHostServices) {
     private static final int MAX_NAMES = 5;
 
-    private ResetForecast() {}
-
-    /**
-     * Returns clauses that can follow "if".
-     *
-     * @param mayMount whether the service could mount a disk of unknown kind, or import a pool from it, which a guest does not
-     */
-    public static List<String> conditions(Path root, boolean mayMount) throws IOException {
+    /** Examines the machine whose /proc, /sys, /dev and /etc are below this directory. */
+    public static ResetForecast of(Path root) throws IOException {
         NodeStorage node = new NodeStorage(root);
         Set<String> fuse = new TreeSet<>();
         Set<String> flushed = new TreeSet<>();
@@ -31,9 +30,7 @@ public final class ResetForecast {
         for (BlockDevice device : node.rawDevicesThatMayBeShared().keySet()) {
             String name = "/dev/" + device.name();
             device.network().ifPresent(network -> flushed.add(name + " (" + network + ")"));
-            if (mayMount) {
-                disks.add(name);
-            }
+            disks.add(name);
         }
         List<String> conditions = new ArrayList<>(node.unreleased());
         add(
@@ -44,8 +41,9 @@ public final class ResetForecast {
                 conditions,
                 "storage does not answer while the service has it open for writing, or while writes are left: ",
                 flushed);
+        List<String> forGuests = List.copyOf(conditions);
         add(conditions, "the service's stop leaves a file system mounted or a ZFS pool imported from ", disks);
-        return conditions;
+        return new ResetForecast(forGuests, conditions);
     }
 
     private static void add(List<String> conditions, String clause, Set<String> names) {

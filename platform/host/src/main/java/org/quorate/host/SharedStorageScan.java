@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the shared storage that the processes of units and VMs have open for writing. It never touches a mount, because that could hang. */
+/** Finds the shared storage that the processes of units and VMs can write to. It never touches a mount, because that could hang. */
 public final class SharedStorageScan {
     private final Path root;
 

@@ -9,10 +9,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.host.systemd.Systemctl;
 
 /** Describes the imported ZFS pools. No method waits for long, even if a pool is suspended. */
-record ZfsPools(Path root, Systemctl systemctl) {
+record ZfsPools(Path root) {
     private static final Duration ANSWER_TIME = Duration.ofSeconds(2);
 
     /** The column of a kstat's first line that has the time of its creation, in nanoseconds since the boot. */
@@ -42,17 +41,13 @@ record ZfsPools(Path root, Systemctl systemctl) {
      * @throws IOException if zpool does not list them in time
      */
     List<String> members(String pool) throws IOException {
-        Subprocess.ProcessResult result = Subprocess.run(
-                Subprocess.builder(List.of(root.resolve("sbin/zpool").toString(), "list", "-vHPL", pool)),
-                new byte[0],
-                ANSWER_TIME);
-        List<String> members = new String(result.output(), ISO_8859_1)
+        List<String> members = output("sbin/zpool", "list", "-vHPL", pool)
                 .lines()
                 .map(line -> line.strip().split("\t", 2)[0])
                 .filter(name -> name.startsWith("/"))
                 .toList();
-        if (result.status() != 0 || members.isEmpty()) {
-            throw new IOException("zpool lists no disks: " + result.errors());
+        if (members.isEmpty()) {
+            throw new IOException("zpool lists no disks");
         }
         return members;
     }
@@ -73,14 +68,26 @@ record ZfsPools(Path root, Systemctl systemctl) {
         }
         String[] header =
                 KernelFiles.attribute(statistics().resolve(pool + "/iostats")).split("\\s+", -1);
-        String bootMicros = systemctl
-                .run(
-                        ANSWER_TIME,
-                        List.of("show", "--value", "--property=ActiveEnterTimestampMonotonic", "zfs-import.target"))
+        String bootMicros = output(
+                        "bin/systemctl",
+                        "show",
+                        "--value",
+                        "--property=ActiveEnterTimestampMonotonic",
+                        "zfs-import.target")
                 .strip();
         return header.length > CREATION_TIME
                 && (header[CREATION_TIME] + ' ' + bootMicros).matches("\\d{1,18} \\d{1,18}")
                 && Long.parseLong(header[CREATION_TIME]) / 1000 < Long.parseLong(bootMicros);
+    }
+
+    private String output(String program, String... arguments) throws IOException {
+        List<String> words = Stream.concat(Stream.of(root.resolve(program).toString()), Stream.of(arguments))
+                .toList();
+        Subprocess.ProcessResult result = Subprocess.run(Subprocess.builder(words), new byte[0], ANSWER_TIME);
+        if (result.status() != 0) {
+            throw new IOException(words.getFirst() + " has failed: " + result.errors());
+        }
+        return new String(result.output(), ISO_8859_1);
     }
 
     /** Returns whether a disk such as {@code zd16} is a volume of the pool. */

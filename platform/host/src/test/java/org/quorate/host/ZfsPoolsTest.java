@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,18 +34,19 @@ class ZfsPoolsTest {
         return new BlockDevice(device);
     }
 
-    private void zpool(String script) throws IOException {
-        write("sbin/zpool", "#!/bin/sh\n" + script + "\n");
-        assertThat(root.resolve("sbin/zpool").toFile().setExecutable(true)).isTrue();
+    private void program(String path, String script) throws IOException {
+        write(path, "#!/bin/sh\n" + script + "\n");
+        assertThat(root.resolve(path).toFile().setExecutable(true)).isTrue();
     }
 
-    /** Returns a node on which the boot's imports have ended after 9 s. */
     private NodeStorage node() throws IOException {
-        return new NodeStorage(root, (_, _) -> Optional.of("9000000\n"));
+        return new NodeStorage(root);
     }
 
     private StorageKind kindWith(String log) throws IOException {
-        zpool("printf 'tank\\t1G\\n\\tmirror-0\\t1G\\n\\t/dev/sda\\t-\\nlogs  -  -\\n\\t" + log + "\\t-\\n'");
+        program(
+                "sbin/zpool",
+                "printf 'tank\\t1G\\n\\tmirror-0\\t1G\\n\\t/dev/sda\\t-\\nlogs  -  -\\n\\t" + log + "\\t-\\n'");
         NodeStorage node = node();
         StorageKind kind = node.kindOf(node.mounts().getLast());
         assertThat(node.unreleased()).hasSize(kind == StorageKind.LOCAL ? 0 : 1);
@@ -85,6 +85,8 @@ class ZfsPoolsTest {
 
     @Test
     void aPoolOnADiskOfUnknownKindIsLocalOnlyIfTheBootHasImportedIt() throws IOException {
+        // The boot's imports have ended after 9 s.
+        program("bin/systemctl", "echo 9000000");
         write("etc/zfs/zpool.cache", "x\0\0\0\4tank");
         assertThat(kindWith("/dev/vdb")).as("imported by a service").isEqualTo(StorageKind.UNKNOWN);
         importAfter(8);
@@ -99,7 +101,7 @@ class ZfsPoolsTest {
 
     @Test
     void aPoolThatHangsIsNotReleased() throws IOException {
-        zpool("exec sleep 600");
+        program("sbin/zpool", "exec sleep 600");
         assertThat(node().unreleased()).singleElement().asString().contains("tank, whose disks are unknown");
     }
 
@@ -117,7 +119,7 @@ class ZfsPoolsTest {
                 31 20 0:31 / /mnt/cloud rw - fuse.rclone s3: rw
                 32 20 0:32 / /etc/pve rw - fuse /dev/fuse rw
                 """);
-        assertThat(ResetForecast.conditions(root, true))
+        assertThat(ResetForecast.of(root).forGuests())
                 .satisfiesExactly(
                         pool -> assertThat(pool).isEqualTo(node().unreleased().getFirst()),
                         fuse -> assertThat(fuse).contains("FUSE").endsWith(": /mnt/cloud (fuse.rclone)"),

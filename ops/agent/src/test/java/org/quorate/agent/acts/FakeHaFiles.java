@@ -51,6 +51,7 @@ final class FakeHaFiles implements ClusterFileSystem, PmxcfsControl {
                 new LinuxHaAgents(),
                 (_, _) -> Optional.empty(),
                 (_, _) -> false,
+                (_, _) -> List.of(),
                 () -> "boot");
     }
 

@@ -130,6 +130,7 @@ public final class HaTarget {
                 new LinuxHaAgents(),
                 (_, _) -> Optional.empty(),
                 (_, _) -> false,
+                (_, _) -> List.of(),
                 Machine.PLAIN::bootId);
     }
 

@@ -61,7 +61,7 @@ public final class HaFixture {
     List<PmxcfsControl.AwaitedNode> awaited = List.of();
     Runnable duringPause = () -> {};
     Optional<String> openSharedStorage = Optional.empty();
-    List<String> resetConditions = List.of();
+    HaHost.StorageExaminer storage = (_, _) -> List.of();
     HaHost.UnitExaminer units = (_, _) -> Optional.empty();
     HaHost.AddressExaminer addresses = (_, _) -> false;
     boolean isTerminal;
@@ -230,6 +230,7 @@ public final class HaFixture {
                 agents(),
                 units,
                 addresses,
+                storage,
                 () -> "boot-node1");
     }
 
@@ -257,11 +258,6 @@ public final class HaFixture {
             @Override
             public Optional<String> sharedStorageOf(String sid) {
                 return openSharedStorage;
-            }
-
-            @Override
-            public List<String> resetConditions(boolean mayMount) {
-                return resetConditions;
             }
 
             @Override

@@ -146,9 +146,16 @@ class HaServiceOptionsTest {
         assertThat(cluster.run("add 103").err())
                 .contains("is reset if", "ceph (rbd)", "mapped (rbd)", "images (nfs)", "array (vendor)");
         assertThat(cluster.run("add 200").err()).contains("ct:200 is reset, because");
-        cluster.resetConditions = List.of("tank is still imported");
+        cluster.storage = (node, _) -> switch (node) {
+            case "node1" -> List.of();
+            case "node2" -> List.of("tank is still imported");
+            default -> throw new IOException("no route to host");
+        };
+        cluster.setMembers(true, true);
         assertThat(cluster.run("add systemd:new.service").err())
-                .contains("When node1 is cut off, it is reset if tank is still imported.");
+                .contains(
+                        "An isolation resets node2 if tank is still imported.",
+                        "storage of node3 could not be examined");
     }
 
     @Test

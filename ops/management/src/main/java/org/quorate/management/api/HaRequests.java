@@ -19,6 +19,7 @@ import org.quorate.management.ha.AddressReports;
 import org.quorate.management.ha.HaHost;
 import org.quorate.management.ha.HaOperations;
 import org.quorate.management.ha.HaRequest;
+import org.quorate.management.ha.StorageReports;
 import org.quorate.management.ha.UnitReports;
 import org.quorate.management.host.Durability;
 import org.quorate.management.host.ManagedHost;
@@ -64,6 +65,12 @@ final class HaRequests {
                 AccessLevel.ROOT,
                 ParameterSchema.NONE.required("address", ParameterFormat.IP),
                 (parameters, _) -> new AddressReports(managedHost).probe(IpAddress.of(parameters.text("address"))));
+        table.add(
+                "GET " + StorageReports.PATH,
+                RequestSummary.object("For which of its storage this node is reset when it is cut off"),
+                AccessLevel.ROOT,
+                ParameterSchema.NONE,
+                (_, _) -> new StorageReports(managedHost).answer());
         for (HaRequest request : HaRequest.values()) {
             // Monitors poll the queries, and would repeat each warning about a file in the journal forever.
             HaOperations operations = new HaOperations(HaHost.of(managedHost), request.isChange() ? log : _ -> {});

@@ -43,6 +43,7 @@ public record HaHost(
         HaAgents agents,
         UnitExaminer units,
         AddressExaminer addresses,
+        StorageExaminer storage,
         Supplier<String> bootId) {
     /** Asks corosync for the ids of the nodes in its ring. */
     @FunctionalInterface
@@ -68,6 +69,17 @@ public record HaHost(
         }
     }
 
+    /** Asks a node of the cluster about its storage. */
+    @FunctionalInterface
+    public interface StorageExaminer {
+        /**
+         * Returns clauses that say when the node's storage makes an isolation end in a reset.
+         *
+         * @param mayMount whether the service could mount a disk or import a pool
+         */
+        List<String> resetConditions(String node, boolean mayMount) throws IOException;
+    }
+
     /** Returns the host of a real node. */
     public static HaHost of(ManagedHost machine) {
         return new HaHost(
@@ -81,6 +93,7 @@ public record HaHost(
                 new LinuxHaAgents(),
                 new UnitReports(machine)::of,
                 new AddressReports(machine),
+                new StorageReports(machine),
                 () -> bootIdOf(machine));
     }
 

@@ -104,6 +104,7 @@ public final class HaOperations {
                 host.agents(),
                 host.units(),
                 host.addresses(),
+                host.storage(),
                 host.bootId());
         return new DryRun(
                 new HaOperations(inMemory, console, isRoot).runWithoutSync(request, parameters), files.written());

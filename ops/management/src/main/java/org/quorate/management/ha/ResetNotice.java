@@ -2,7 +2,9 @@ package org.quorate.management.ha;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.ResourceType;
 import org.quorate.ha.ServiceIds;
@@ -33,14 +35,23 @@ record ResetNotice(HaFiles files, HaHost host) {
                 notes.add(prefix + " if its kernel cannot finish the writes to the storage " + disk.storage() + '.');
             }
         }
-        String node = files.members.localNode();
-        try {
-            host.agents()
-                    .resetConditions(ServiceIds.isHostService(sid))
-                    .forEach(condition -> notes.add("When " + node + " is cut off, it is reset if " + condition + '.'));
-        } catch (IOException e) {
-            notes.add("The storage of " + node + " could not be examined, and may cause a reset: " + e.getMessage());
-        }
+        Map<String, List<String>> nodesByCondition = new LinkedHashMap<>();
+        files.members.presence().forEach((node, isPresent) -> {
+            try {
+                if (isPresent) {
+                    for (String condition : host.storage().resetConditions(node, ServiceIds.isHostService(sid))) {
+                        nodesByCondition
+                                .computeIfAbsent(condition, _ -> new ArrayList<>())
+                                .add(node);
+                    }
+                }
+            } catch (IOException e) {
+                notes.add(
+                        "The storage of " + node + " could not be examined, and may cause a reset: " + e.getMessage());
+            }
+        });
+        nodesByCondition.forEach((condition, nodes) ->
+                notes.add("An isolation resets " + String.join(", ", nodes) + " if " + condition + '.'));
         return notes;
     }
 }

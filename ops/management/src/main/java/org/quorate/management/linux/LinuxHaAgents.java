@@ -3,12 +3,10 @@ package org.quorate.management.linux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.ha.config.FenceDevice;
 import org.quorate.host.FenceAgent;
-import org.quorate.host.ResetForecast;
 import org.quorate.host.SharedStorageScan;
 import org.quorate.management.spi.HaAgents;
 
@@ -32,10 +30,5 @@ public final class LinuxHaAgents implements HaAgents {
     @Override
     public Optional<String> sharedStorageOf(String sid) throws IOException {
         return Optional.ofNullable(new SharedStorageScan().find(Set.of(sid)).get(sid));
-    }
-
-    @Override
-    public List<String> resetConditions(boolean mayMount) throws IOException {
-        return ResetForecast.conditions(Path.of("/"), mayMount);
     }
 }

@@ -2,7 +2,6 @@ package org.quorate.management.spi;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.quorate.ha.config.FenceDevice;
 
@@ -20,11 +19,4 @@ public interface HaAgents {
 
     /** Describes shared storage that the service has open on this machine. */
     Optional<String> sharedStorageOf(String sid) throws IOException;
-
-    /**
-     * Returns clauses that say when this machine's storage makes an isolation end in a reset.
-     *
-     * @param mayMount whether the service could mount a disk or import a pool
-     */
-    List<String> resetConditions(boolean mayMount) throws IOException;
 }
