@@ -52,6 +52,11 @@ public enum HaPolicy {
         return this == SAFE;
     }
 
+    /** Returns whether a service whose move has failed runs again before the next attempt, and whether those attempts back off. */
+    public boolean backsOffFailedMoves() {
+        return this == SAFE;
+    }
+
     /** Returns whether a queued job is dropped as soon as its service is ignored or removed. */
     public boolean skipsRemovedServices() {
         return this == SAFE;

@@ -17,7 +17,7 @@ import org.quorate.ha.ServiceIds;
  */
 public record Resources(SortedMap<String, Resource> bySid, String digest, StartOrder order) {
     /** The cluster file system refuses larger files. */
-    private static final int MAX_STATUS_BYTES = 1 << 20;
+    public static final int MAX_STATUS_BYTES = 1 << 20;
 
     /** An entry of manager_status takes about this many bytes while it moves, without its id and the names of its two nodes. */
     private static final int ENTRY_BYTES = 110;

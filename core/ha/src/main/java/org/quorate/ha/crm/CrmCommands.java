@@ -94,6 +94,7 @@ final class CrmCommands {
                 HaEvent.Kind.SERVICE_CLEANED_UP, sid, "", "An operator has cleared the failures of " + sid + ".");
         entry.cleanups++;
         entry.disruptiveMoves = 0;
+        entry.failedMove = null;
         entry.failedNodes = List.of();
         if (entry.state == ServiceState.ERROR) {
             round.change(sid, entry, ServiceState.REQUEST_STOP);

@@ -276,7 +276,9 @@ final class Master {
         balancer.balance(
                         round.selector,
                         round.settings,
-                        sid -> round.resource(sid).autoRebalance() && !namedByDamagedRules.contains(sid))
+                        sid -> round.resource(sid).autoRebalance()
+                                && !namedByDamagedRules.contains(sid)
+                                && !round.isHeldBack(sid))
                 .ifPresent(move -> commands.requestMove(
                         move.task() + " " + move.sid() + " " + move.target(), move.task(), move.sid(), move.target()));
     }

@@ -108,6 +108,12 @@ final class Round {
                 .anyMatch(partner -> status.services.containsKey(partner) && configured.isPinned(partner));
     }
 
+    /** Returns whether a failed move keeps the service on its node for now. */
+    boolean isHeldBack(String sid) {
+        ServiceEntry entry = status.services.get(sid);
+        return entry != null && new MoveBackoff(this, sid, entry).holds();
+    }
+
     /** Returns the state in which a service goes on after a move, a recovery or the state {@code freeze}. */
     ServiceState nextSteadyState(String sid) {
         return resource(sid).state() == RequestedState.STARTED ? ServiceState.STARTED : ServiceState.REQUEST_STOP;
@@ -148,7 +154,12 @@ final class Round {
     }
 
     void changeOn(String sid, ServiceEntry entry, ServiceState state, String node) {
-        apply(sid, entry, state, "node = " + node, () -> entry.node = node);
+        apply(sid, entry, state, "node = " + node, () -> {
+            if (!node.equals(entry.node)) {
+                entry.failedMove = null;
+            }
+            entry.node = node;
+        });
     }
 
     void move(String sid, ServiceEntry entry, ServiceState state, String target, String reason) {

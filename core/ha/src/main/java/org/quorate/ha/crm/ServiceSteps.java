@@ -40,6 +40,7 @@ final class ServiceSteps {
     private final RequestedState wanted;
     private final OptionalInt result;
     private final RelocationLimits limits;
+    private final MoveBackoff backoff;
 
     private ServiceSteps(Round round, String sid, ServiceEntry entry) {
         this.round = round;
@@ -49,6 +50,7 @@ final class ServiceSteps {
         wanted = round.resource(sid).state();
         result = round.reports.resultOf(entry);
         limits = new RelocationLimits(round, sid, entry);
+        backoff = new MoveBackoff(round, sid, entry);
     }
 
     /** Makes one step, and returns whether the service's state has changed. */
@@ -61,6 +63,7 @@ final class ServiceSteps {
     }
 
     private void run() {
+        backoff.expire();
         if (entry.runState == RunState.UNKNOWN && (result.isPresent() || entry.running)) {
             round.setRunState(entry, RunState.LRM);
         }
@@ -187,6 +190,7 @@ final class ServiceSteps {
                         return;
                     }
                     log.error("service '" + sid + "' - migration failed (exit code " + result.getAsInt() + ")");
+                    backoff.noteFailure();
                     round.changeOn(sid, entry, round.nextSteadyState(sid), entry.node);
                     return;
                 }
@@ -200,6 +204,7 @@ final class ServiceSteps {
         if (home != null && !home.equals(entry.node)) {
             log.info("fixup service '" + sid + "' location (" + entry.node + " => " + home + ")");
             entry.node = home;
+            entry.failedMove = null;
             round.setRunState(entry, RunState.UNKNOWN);
         }
         if (!entry.command.isEmpty()) {
@@ -282,20 +287,25 @@ final class ServiceSteps {
                     || (entry.state == ServiceState.FENCE && round.env.policy().completesTransitions())) {
                 return;
             }
+            if (!entry.node.equals(entry.maintenanceNode)) {
+                backoff.end();
+            }
             entry.maintenanceNode = entry.node;
         }
         if (wanted == RequestedState.STOPPED || wanted == RequestedState.DISABLED) {
             round.change(sid, entry, ServiceState.REQUEST_STOP);
         } else if (wanted == RequestedState.IGNORED) {
             reportIgnored();
-        } else if (!entry.command.isEmpty()) {
+        } else if (hasStopCommand(entry) || (!entry.command.isEmpty() && !backoff.awaitsRestart())) {
             consumeCommand(true);
         } else if (hasHostServiceFailed()) {
             hostServiceFailed();
         } else if (result.isEmpty() || result.getAsInt() == JobResult.SUCCESS) {
             result.ifPresent(_ -> noteRunning());
             place(NodeSelector.Preference.STAY);
-        } else if (result.getAsInt() == JobResult.WAITING) {
+        } else if (result.getAsInt() == JobResult.WAITING || backoff.isOnLeavingNode()) {
+            // A node that shuts down may refuse a start. In the error state, the guest would not be recovered
+            // afterwards.
             entry.running = false;
             entry.isFailing = false;
             place(NodeSelector.Preference.STAY);
@@ -383,7 +393,12 @@ final class ServiceSteps {
     }
 
     private void place(NodeSelector.Preference preference) {
-        Optional<String> selected = round.select(sid, entry, preference);
+        Optional<String> held = preference == NodeSelector.Preference.STAY ? backoff.heldOn() : Optional.empty();
+        if (held.isPresent() && !held.get().equals(entry.node)) {
+            round.move(sid, entry, ServiceState.RELOCATE, held.get(), "a service of its group cannot leave that node");
+            return;
+        }
+        Optional<String> selected = held.or(() -> round.select(sid, entry, preference));
         if (selected.isPresent() && !selected.get().equals(entry.node)) {
             moveTo(selected.get(), preference);
             return;

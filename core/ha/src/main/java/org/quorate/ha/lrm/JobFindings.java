@@ -5,8 +5,11 @@ import java.util.TreeSet;
 
 /** What a worker has to say beside its exit code. The LRM's thread reads it only after the worker has ended. */
 final class JobFindings {
-    /** Why the service has failed, as a clause, or empty. */
+    /** Why the service or its move has failed, as a clause, or empty. */
     String problem = "";
+
+    /** The lock of the guest that no task holds, or empty. */
+    String staleLock = "";
 
     /** Whether the service runs, but has failed its check. */
     boolean isUnhealthy;

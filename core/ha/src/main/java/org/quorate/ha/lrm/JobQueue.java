@@ -27,6 +27,7 @@ import org.quorate.ha.config.Resources;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.ResourceDriver;
 import org.quorate.ha.spi.Workers;
+import org.quorate.ha.status.GuestReport;
 import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ServiceEntry;
@@ -45,6 +46,11 @@ final class JobQueue {
 
     /** The limit of datacenter.cfg is meant for guests, whose migrations must not hold up the move of an address. */
     private static final int MAX_HOST_WORKERS = 32;
+
+    /** The causes of failed moves must fit into lrm_status, even while no master collects the results. */
+    private static final int MAX_CAUSES = 64;
+
+    private static final int MAX_CAUSE_LENGTH = 600;
 
     /** A series of jobs that could not find out the state of their service. */
     private record FailedQueries(int count, long sinceMillis) {}
@@ -82,6 +88,7 @@ final class JobQueue {
     private final SortedMap<String, JobResult> results = new TreeMap<>();
     private final Map<String, Integer> retries = new HashMap<>();
     private final Map<String, FailedQueries> failedQueries = new HashMap<>();
+    private final Map<String, String> staleLocks = new HashMap<>();
     private final HealthMonitor health;
     private boolean hasNews;
     private boolean stopFailed;
@@ -116,6 +123,14 @@ final class JobQueue {
 
     SortedMap<String, JobResult> results() {
         return new TreeMap<>(results);
+    }
+
+    /** Returns what there is to say about the guests that this status gives to the node. */
+    SortedMap<String, GuestReport> guests(ManagerStatus status) {
+        staleLocks.keySet().retainAll(status.servicesOn(env.node()).keySet());
+        SortedMap<String, GuestReport> reports = new TreeMap<>();
+        staleLocks.forEach((sid, lock) -> reports.put(sid, new GuestReport(lock)));
+        return reports;
     }
 
     boolean isEmpty() {
@@ -299,6 +314,7 @@ final class JobQueue {
             return;
         }
         failedQueries.remove(sid);
+        staleLocks.compute(sid, (_, _) -> slot.findings.staleLock.isEmpty() ? null : slot.findings.staleLock);
         ServiceHealth service = health.of(sid).orElse(null);
         if (job.state() != ServiceState.STARTED) {
             hasNews |= service != null && (job.state().isMove() || job.state() == ServiceState.REQUEST_STOP);
@@ -307,8 +323,19 @@ final class JobQueue {
                 : !isReported(slot, service, exitCode)) {
             return;
         }
-        results.put(job.uid(), new JobResult(sid, job.state().word(), exitCode));
+        results.put(job.uid(), new JobResult(sid, job.state().word(), exitCode, causeOf(slot, exitCode)));
         newResult = true;
+    }
+
+    private String causeOf(Slot slot, int exitCode) {
+        String problem = slot.findings.problem;
+        boolean isReported = slot.job.state().isMove()
+                && exitCode != JobResult.SUCCESS
+                && results.values().stream()
+                                .filter(each -> !each.cause().isEmpty())
+                                .count()
+                        < MAX_CAUSES;
+        return isReported ? problem.substring(0, Math.min(problem.length(), MAX_CAUSE_LENGTH)) : "";
     }
 
     /** Counts a failed query, and returns whether it is repeated. Early rounds do not shorten the time that regular ones would take. */

@@ -12,6 +12,7 @@ import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.ResourceDriver;
 import org.quorate.ha.spi.Workers;
+import org.quorate.ha.status.FailedMove;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.LrmState;
@@ -86,7 +87,8 @@ public final class Lrm implements LrmDaemon {
                 queue.results(),
                 report,
                 queue.health().takeReport(),
-                LrmStatus.FEATURE_LEVEL);
+                LrmStatus.FEATURE_LEVEL,
+                queue.guests(status));
     }
 
     @Override
@@ -319,6 +321,27 @@ public final class Lrm implements LrmDaemon {
             mode = LrmMode.RESTART;
         }
         return true;
+    }
+
+    /**
+     * Lets a shutdown with the policy {@code migrate} go on if only containers are left that could not move. Their move has interrupted
+     * them anyway, and a failover needs none of the checks of a migration. A VM runs on, and blocks the shutdown as under Proxmox.
+     */
+    private void leaveStuckContainersToFailover() {
+        if (exit instanceof Exit.Draining draining && !draining.isRestart() && !stopsServices()) {
+            long stuck = status.servicesOn(node).entrySet().stream()
+                    .filter(each ->
+                            FailedMove.interrupts(each.getKey()) && each.getValue().state == ServiceState.STARTED)
+                    .map(each -> each.getValue().failedMove)
+                    .filter(move -> move != null && move.count() > 0)
+                    .count();
+            if (stuck > 0 && stuck == activeServices() && hasNothingToMove()) {
+                log.notice(
+                        "the remaining containers cannot move, so they are stopped, and recovered when this node has left");
+                exit = new Exit.Draining(new ExitPlan(mode, true), false, draining.sinceMillis());
+                queue.forgetFailedStops();
+            }
+        }
     }
 
     /** The master orders the moves in the round in which it records the maintenance. What it leaves here has no other node. */
@@ -588,6 +611,7 @@ public final class Lrm implements LrmDaemon {
         if (!read()) {
             return false;
         }
+        leaveStuckContainersToFailover();
         boolean isDrained = activeServices() == 0 && runQueue() && protection.release() && isDraining();
         if (!isDrained) {
             fillQueue();

@@ -29,6 +29,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
             return dispatch(job, resource, context);
         } catch (HaException failure) {
             reportFailure(job.sid(), failure);
+            context.findings().problem = String.valueOf(failure.getMessage());
             log.error("resource agent " + job.sid() + " finished - failed to execute");
             return JobResult.NOT_EXECUTED;
         }
@@ -57,7 +58,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
             log.error("service '" + sid + "' not on this node");
             return JobResult.WRONG_NODE;
         }
-        return switch (job.state()) {
+        int exitCode = switch (job.state()) {
             case STARTED -> isUp(sid) ? supervise(resource, context) : handleNotRunning(resource, context);
             case REQUEST_STOP, STOPPED -> stopInOrder(sid, job.timeout(), context);
             case MIGRATE, RELOCATE, REQUEST_START_BALANCE -> move(job, context);
@@ -66,6 +67,11 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
                 yield JobResult.UNKNOWN_COMMAND;
             }
         };
+        // A stop for a shutdown may run without quorum.
+        if (!job.uid().isEmpty()) {
+            context.findings().staleLock = driver.inspectLock(sid).orElse("");
+        }
+        return exitCode;
     }
 
     private boolean runs(String sid) {
@@ -77,11 +83,12 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
     }
 
     /** Logs a failure of the driver. What counts is the state of the service afterwards. */
-    private boolean attempt(String sid, BooleanSupplier operation) {
+    private boolean attempt(String sid, JobContext context, BooleanSupplier operation) {
         try {
             return operation.getAsBoolean();
         } catch (HaException failure) {
             reportFailure(sid, failure);
+            context.findings().problem = String.valueOf(failure.getMessage());
             return false;
         }
     }
@@ -241,14 +248,14 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
 
     private boolean stopDependents(JobContext context) {
         context.findings().stoppedDependents.addAll(context.dependents());
-        return context.dependents().stream().allMatch(dependent -> stop(dependent, null) == JobResult.SUCCESS);
+        return context.dependents().stream().allMatch(dependent -> stop(dependent, null, context) == JobResult.SUCCESS);
     }
 
     private int stopInOrder(String sid, @Nullable String timeout, JobContext context) {
-        return stopDependents(context) ? stop(sid, timeout) : JobResult.FAILURE;
+        return stopDependents(context) ? stop(sid, timeout, context) : JobResult.FAILURE;
     }
 
-    private int stop(String sid, @Nullable String timeout) {
+    private int stop(String sid, @Nullable String timeout, JobContext context) {
         if (!runs(sid)) {
             return JobResult.SUCCESS;
         }
@@ -256,7 +263,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         OptionalInt seconds = timeout != null && timeout.matches("[0-9]{1,9}")
                 ? OptionalInt.of(Integer.parseInt(timeout))
                 : OptionalInt.empty();
-        attempt(sid, () -> {
+        attempt(sid, context, () -> {
             driver.stop(sid, seconds);
             return true;
         });
@@ -283,7 +290,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         }
         boolean moved = ServiceIds.isHostService(sid)
                 ? stopInOrder(sid, null, context) == JobResult.SUCCESS
-                : attempt(sid, () -> driver.move(sid, target, job.state() == ServiceState.MIGRATE));
+                : attempt(sid, context, () -> driver.move(sid, target, job.state() == ServiceState.MIGRATE));
         if (!moved) {
             log.error("service " + sid + " not moved (migration error)");
         }

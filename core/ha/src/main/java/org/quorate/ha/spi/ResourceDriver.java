@@ -36,6 +36,14 @@ public interface ResourceDriver {
     /** Notes that the running service is to stay here, so that the operator may restart it in place. */
     default void retain(String sid) {}
 
+    /**
+     * Removes the lock that a failed migration has left on a guest of this node, and returns the kind of any other lock that no task
+     * holds. It does not fail.
+     */
+    default Optional<String> inspectLock(String sid) {
+        return Optional.empty();
+    }
+
     /** Returns whether the last {@link #running} found only a part of the service, such as a mount. It needs a stop, but is not up. */
     default boolean isDegraded(String sid) {
         return false;

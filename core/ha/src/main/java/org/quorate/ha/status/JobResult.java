@@ -4,8 +4,9 @@ package org.quorate.ha.status;
  * How an LRM's work on one instruction ended (spec 75 §7.5).
  *
  * @param state the state of the service that asked for the work
+ * @param cause why a move has failed, or empty
  */
-public record JobResult(String sid, String state, int exitCode) {
+public record JobResult(String sid, String state, int exitCode, String cause) {
     public static final int SUCCESS = 0;
     public static final int FAILURE = 1;
     public static final int WRONG_NODE = 3;
@@ -17,4 +18,8 @@ public record JobResult(String sid, String state, int exitCode) {
     public static final int WAITING = 100;
 
     public static final int NOT_EXECUTED = -1;
+
+    public JobResult(String sid, String state, int exitCode) {
+        this(sid, state, exitCode, "");
+    }
 }

@@ -63,6 +63,10 @@ final class Json {
         }
     }
 
+    static void putUnlessEmpty(ObjectNode object, String member, String text) {
+        putText(object, member, text.isEmpty() ? null : text);
+    }
+
     static <K extends Enum<K> & Keyword> Optional<K> keyword(Class<K> type, JsonNode value) {
         return Keyword.find(type, value.asText());
     }

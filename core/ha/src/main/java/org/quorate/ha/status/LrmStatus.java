@@ -16,6 +16,7 @@ import org.quorate.ha.StatusVersion;
  * @param guard null if Proxmox's LRM wrote the file
  * @param failures by the id of the host service
  * @param featureLevel the {@link #FEATURE_LEVEL} of the writer, or 0 if it has none
+ * @param guests by the id of the guest; most have no entry
  */
 public record LrmStatus(
         @Nullable LrmState state,
@@ -24,12 +25,25 @@ public record LrmStatus(
         SortedMap<String, JobResult> results,
         @Nullable GuardReport guard,
         SortedMap<String, FailureReport> failures,
-        int featureLevel) {
+        int featureLevel,
+        SortedMap<String, GuestReport> guests) {
     /** The level of this release. 1 stands for version 4 of the HA files, and 2 for version 5. */
     public static final int FEATURE_LEVEL = 2;
 
     /** Stands for a file that does not exist. */
     public static final LrmStatus MISSING = new LrmStatus(null, LrmMode.UNKNOWN, 0, Collections.emptySortedMap(), null);
+
+    /** Creates a status that says nothing about guests. */
+    public LrmStatus(
+            @Nullable LrmState state,
+            @Nullable LrmMode mode,
+            long timestamp,
+            SortedMap<String, JobResult> results,
+            @Nullable GuardReport guard,
+            SortedMap<String, FailureReport> failures,
+            int featureLevel) {
+        this(state, mode, timestamp, results, guard, failures, featureLevel, Collections.emptySortedMap());
+    }
 
     /** Creates a status without failures. */
     public LrmStatus(
@@ -54,6 +68,10 @@ public record LrmStatus(
     /** Returns the mode, which is {@code active} if the file has none. */
     public LrmMode effectiveMode() {
         return mode == null ? LrmMode.ACTIVE : mode;
+    }
+
+    public GuestReport guest(String sid) {
+        return guests.getOrDefault(sid, GuestReport.NONE);
     }
 
     public Optional<NodeObservation> observation() {

@@ -30,7 +30,10 @@ public final class LrmStatusJson {
                         new JobResult(
                                 result.path("sid").asText(),
                                 result.path("state").asText(),
-                                result.path("exit_code").asInt(JobResult.NOT_EXECUTED))));
+                                result.path("exit_code").asInt(JobResult.NOT_EXECUTED),
+                                result.path("cause").asText())));
+        SortedMap<String, GuestReport> guests = new TreeMap<>();
+        root.at("/quorate/guests").forEachEntry((sid, guest) -> guests.put(sid, parseGuest(guest)));
         return new LrmStatus(
                 Json.keyword(LrmState.class, root.path("state")).orElse(null),
                 root.hasNonNull("mode")
@@ -40,7 +43,16 @@ public final class LrmStatusJson {
                 results,
                 root.has("quorate") ? parseReport(root.path("quorate")) : null,
                 parseFailures(root.at("/quorate/failures")),
-                root.at("/quorate/features").asInt());
+                root.at("/quorate/features").asInt(),
+                guests);
+    }
+
+    private static GuestReport parseGuest(JsonNode json) {
+        return new GuestReport(json.path("stale_lock").asText());
+    }
+
+    private static void formatGuest(GuestReport guest, ObjectNode json) {
+        Json.putUnlessEmpty(json, "stale_lock", guest.staleLock());
     }
 
     private static SortedMap<String, FailureReport> parseFailures(JsonNode json) {
@@ -147,10 +159,13 @@ public final class LrmStatusJson {
         root.put("timestamp", status.timestamp());
         ObjectNode results = root.putObject("results");
         status.results()
-                .forEach((uid, result) -> results.putObject(uid)
-                        .put("sid", result.sid())
-                        .put("state", result.state())
-                        .put("exit_code", result.exitCode()));
+                .forEach((uid, result) -> Json.putUnlessEmpty(
+                        results.putObject(uid)
+                                .put("sid", result.sid())
+                                .put("state", result.state())
+                                .put("exit_code", result.exitCode()),
+                        "cause",
+                        result.cause()));
         GuardReport guard = status.guard();
         if (guard != null) {
             ObjectNode report = root.putObject("quorate")
@@ -161,7 +176,10 @@ public final class LrmStatusJson {
             Json.putTexts(report, "strays", guard.strays().sids());
             guard.probes()
                     .forEach((uid, runs) -> report.withObjectProperty("probes").put(uid, runs ? 1 : 0));
-            Json.putText(report, "boot", guard.boot().isEmpty() ? null : guard.boot());
+            Json.putUnlessEmpty(report, "boot", guard.boot());
+            status.guests()
+                    .forEach((sid, guest) -> formatGuest(
+                            guest, report.withObjectProperty("guests").putObject(sid)));
             if (status.featureLevel() != 0) {
                 report.put("features", status.featureLevel());
             }

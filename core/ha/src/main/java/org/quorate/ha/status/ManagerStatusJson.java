@@ -1,5 +1,7 @@
 package org.quorate.ha.status;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.SortedMap;
@@ -7,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.ha.HaException;
 import org.quorate.ha.Keyword;
+import org.quorate.ha.config.Resources;
 
 /** Converts manager_status from and to its JSON (spec 75 §2.3). */
 public final class ManagerStatusJson {
@@ -61,6 +64,14 @@ public final class ManagerStatusJson {
         entry.isFailing = json.path("failing").asInt() != 0;
         entry.cleanups = json.path("cleanups").asInt();
         entry.restarts = json.path("restarts").asInt();
+        JsonNode move = json.path("failed_move");
+        if (move.isObject()) {
+            entry.failedMove = new FailedMove(
+                    move.path("target").asText(),
+                    Math.max(0, move.path("time").asLong()),
+                    Math.max(0, move.path("count").asInt()),
+                    move.path("cause").asText());
+        }
         return entry;
     }
 
@@ -82,8 +93,18 @@ public final class ManagerStatusJson {
                         "manager_status has the unknown state '" + value.asText() + "' for '" + owner + "'"));
     }
 
-    /** Returns the content of the file, in one line. */
+    /** Returns the content of the file, in one line. The failed moves are left out if the file would be too large with them. */
     public static String format(ManagerStatus status) {
+        ObjectNode root = toJson(status);
+        String text = root.toString();
+        if (text.getBytes(UTF_8).length <= Resources.MAX_STATUS_BYTES) {
+            return text;
+        }
+        root.path("service_status").forEach(entry -> ((ObjectNode) entry).remove("failed_move"));
+        return root.toString();
+    }
+
+    private static ObjectNode toJson(ManagerStatus status) {
         ObjectNode root = Json.object();
         Json.putText(root, "master_node", status.masterNode);
         if (status.timestamp != null) {
@@ -121,12 +142,12 @@ public final class ManagerStatusJson {
             }
             status.fenceDevices.write(report);
         }
-        return root.toString();
+        return root;
     }
 
     private static void formatEntry(ServiceEntry entry, ObjectNode json) {
         json.put("state", entry.state.word()).put("node", entry.node);
-        Json.putText(json, "uid", entry.uid.isEmpty() ? null : entry.uid);
+        Json.putUnlessEmpty(json, "uid", entry.uid);
         Json.putText(json, "target", entry.target);
         Json.putText(json, "timeout", entry.timeout);
         Json.putTexts(json, "cmd", entry.command);
@@ -147,6 +168,14 @@ public final class ManagerStatusJson {
         }
         if (entry.restarts != 0) {
             json.put("restarts", entry.restarts);
+        }
+        FailedMove move = entry.failedMove;
+        if (move != null) {
+            json.putObject("failed_move")
+                    .put("target", move.target())
+                    .put("time", move.atSeconds())
+                    .put("count", move.count())
+                    .put("cause", move.cause());
         }
     }
 }

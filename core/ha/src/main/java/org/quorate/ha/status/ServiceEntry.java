@@ -55,6 +55,9 @@ public final class ServiceEntry {
     /** Counts the operator's restarts, so that a command can tell when its own has begun. */
     public int restarts;
 
+    /** The last move, if it has failed. It ends when the service gets another node, at a cleanup, and after two days. */
+    public @Nullable FailedMove failedMove;
+
     public ServiceEntry(ServiceState state, String node, String uid) {
         this.state = state;
         this.node = node;
@@ -74,6 +77,7 @@ public final class ServiceEntry {
         copy.isFailing = isFailing;
         copy.cleanups = cleanups;
         copy.restarts = restarts;
+        copy.failedMove = failedMove;
         return copy;
     }
 

@@ -63,6 +63,12 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     public final Set<String> degraded = new HashSet<>();
 
     public final Set<String> unstoppable = new HashSet<>();
+
+    /** The guests whose migration is refused, after their stop unless it is live. */
+    public final Set<String> unmovable = new HashSet<>();
+
+    public final Map<String, String> staleLocks = new HashMap<>();
+    public int moves;
     public final Set<String> restarting = new HashSet<>();
     public boolean hasCarrier = true;
 
@@ -486,6 +492,11 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     }
 
     @Override
+    public Optional<String> inspectLock(String sid) {
+        return Optional.ofNullable(staleLocks.get(sid));
+    }
+
+    @Override
     public boolean isDegraded(String sid) {
         return degraded.contains(sid);
     }
@@ -504,6 +515,11 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
     @Override
     public boolean move(String sid, String target, boolean live) {
+        moves++;
+        if (unmovable.contains(sid)) {
+            running.removeIf(each -> each.equals(sid) && !(live && ServiceIds.migratesLive(sid)));
+            throw new HaException("a local resource is in use");
+        }
         rename(PveStore.guestPath(sid, name), PveStore.guestPath(sid, target));
         if (running.remove(sid) && live) {
             cluster.node(target).running.add(sid);

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** The machines, guests, locks and files at the end of a replay, as named values. */
 final class EndState {
     /** These members differ from run to run, or exist under one policy only. */
-    private static final Set<String> IGNORED = Set.of("timestamp", "uid", "results", "quorate", "token");
+    private static final Set<String> IGNORED = Set.of("timestamp", "uid", "results", "quorate", "token", "failed_move");
 
     private final SortedMap<String, String> values = new TreeMap<>();
 

@@ -78,6 +78,11 @@ record NodeResourceDriver(ResourceDriver units, ResourceDriver addresses, Resour
     }
 
     @Override
+    public Optional<String> inspectLock(String sid) {
+        return driverOf(sid).inspectLock(sid);
+    }
+
+    @Override
     public boolean isDegraded(String sid) {
         return driverOf(sid).isDegraded(sid);
     }

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
+import org.quorate.ha.status.FailedMove;
 import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
@@ -88,7 +89,22 @@ final class ChangeWait {
                         && (node.equals(each.getValue().node) || node.equals(each.getValue().maintenanceNode)))
                 .map(Map.Entry::getKey)
                 .toList();
+        for (String service : moved) {
+            requireNoFailedMove(now, service);
+        }
         return hasState && areSettled(now, moved, isAnswered);
+    }
+
+    /** Throws if a move has failed since the command. The next attempt may be hours away. */
+    private void requireNoFailedMove(HaSnapshot now, String service) throws OperationException {
+        FailedMove move = now.entry(service).map(entry -> entry.failedMove).orElse(null);
+        long formerSeconds = before.entry(service)
+                .map(entry -> entry.failedMove)
+                .map(FailedMove::atSeconds)
+                .orElse(0L);
+        if (move != null && move.atSeconds() != formerSeconds) {
+            throw new OperationException(service + " stays where it is, because " + move.describe());
+        }
     }
 
     private boolean isServiceDone(HaSnapshot now, boolean isAnswered) throws OperationException {
@@ -97,6 +113,9 @@ final class ChangeWait {
             return isSettled(now, sid);
         }
         ServiceEntry former = before.entry(sid).orElse(entry);
+        if (call.request() == HaRequest.MIGRATE || call.request() == HaRequest.RELOCATE) {
+            requireNoFailedMove(now, sid);
+        }
         boolean isObeyed = switch (call.request()) {
             case MIGRATE, RELOCATE -> entry.node.equals(node);
             case STOP -> !isWanted(now, sid);

@@ -84,6 +84,7 @@ final class HaJson {
                     .set("failures", entries.failuresJson(sid));
         }
         FencingAdvice.warnings(snapshot).forEach(json.putArray("warnings")::add);
+        entries.notices().forEach(json.withArrayProperty("warnings")::add);
         return json.toString();
     }
 

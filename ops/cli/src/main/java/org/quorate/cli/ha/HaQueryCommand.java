@@ -80,7 +80,8 @@ record HaQueryCommand(HaOperations operations) {
                     .append(entry.path("status").asText())
                     .append('\n');
         }
-        Stream.concat(FencingAdvice.warnings(snapshot).stream(), entries.failureWarnings().stream())
+        Stream.of(FencingAdvice.warnings(snapshot), entries.failureWarnings(), entries.notices())
+                .flatMap(List::stream)
                 .forEach(warning -> text.append("warning ").append(warning).append('\n'));
         if (presentation.isOn("verbose")) {
             text.append("full cluster state:\n")

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.ha.status.FailedMove;
 import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
@@ -171,5 +172,26 @@ final class HaFailureCommandsTest {
                 .contains("within 2 s", "'stopping'");
         assertThat(ha.refusal("crm-command node-maintenance enable node1 --wait-timeout 1"))
                 .contains("within 1 s");
+    }
+
+    @Test
+    void aFailedMoveEndsTheWaitAndIsShownWithItsCause() {
+        rounds.add(entry -> entry.failedMove = new FailedMove("node2", NOW, 2, "mp0 is local (task UPID:1)"));
+        String text = "because its move to node2 has failed: mp0 is local (task UPID:1)";
+        assertThat(ha.refusal("crm-command node-maintenance enable node1 --wait"))
+                .contains(text);
+        assertThat(ha.output("status")).contains("warning " + WEB + " stays on node1, " + text);
+        assertThat(ha.output("status --json")).contains(text);
+        assertThat(ha.output("explain " + WEB).replaceAll("\\s+", " ")).contains(text, "for another 30 s");
+        rounds.add(entry -> entry.failedMove = new FailedMove("node2", NOW + 1, 3, "busy"));
+        assertThat(ha.refusal("relocate " + WEB + " node2 --wait")).contains("has failed: busy");
+    }
+
+    @Test
+    void statusWarnsOfAStaleLock() throws IOException {
+        ha.changeStatus(status -> status.services.put("vm:100", new ServiceEntry(ServiceState.STARTED, "node1", "u")));
+        ha.write(PveStore.lrmStatusPath("node1"), """
+                {"timestamp": %d, "quorate": {"guard": "armed", "guests": {"vm:100": {"stale_lock": "backup"}}}}""".formatted(NOW));
+        assertThat(ha.output("status")).contains("vm:100 has the lock 'backup'", "'qm unlock 100' on node1");
     }
 }

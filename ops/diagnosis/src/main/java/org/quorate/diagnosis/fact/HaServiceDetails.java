@@ -9,10 +9,11 @@ import java.util.List;
  * @param agent the agent of an {@code ocf} resource as {@code PROVIDER:NAME}; otherwise empty
  * @param check its health check without secrets; only {@code exec} for a command, and empty if it has none
  * @param readySeconds how long after its start it may take to pass that check
- * @param failures what the nodes report against running it. A guest has none, and a node that is gone keeps its last.
+ * @param failures what the nodes report against running it, and a failed move. A node that is gone keeps its last.
  * @param failedNodes the nodes on which the present series of starts has failed
  * @param retried whether its state {@code error} ends by itself, because the manager keeps trying to start it
  * @param awaitedNodes the nodes that have not yet said whether this new service already runs there
+ * @param staleLock the kind of a guest's lock that no task holds; otherwise empty
  */
 public record HaServiceDetails(
         List<String> after,
@@ -23,7 +24,8 @@ public record HaServiceDetails(
         List<Failure> failures,
         List<String> failedNodes,
         boolean retried,
-        List<String> awaitedNodes) {
+        List<String> awaitedNodes,
+        String staleLock) {
     /**
      * What one node reports against running a service.
      *

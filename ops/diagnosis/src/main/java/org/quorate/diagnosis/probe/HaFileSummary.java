@@ -34,11 +34,13 @@ import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.config.ServiceOptions;
 import org.quorate.ha.config.StartOrder;
 import org.quorate.ha.placement.RuleChecks;
+import org.quorate.ha.status.FailedMove;
 import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.GuardState;
+import org.quorate.ha.status.GuestReport;
 import org.quorate.ha.status.LeaseReport;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.LrmState;
@@ -263,12 +265,17 @@ final class HaFileSummary {
                 describe(own.check()),
                 own.readySeconds(),
                 resource.maxRelocate(),
-                failures(resource.sid(), entry == null ? "" : entry.node),
+                failures(resource.sid(), entry),
                 entry == null ? List.of() : entry.failedNodes,
                 entry != null && entry.isFailing,
                 entry != null && entry.runState == RunState.PROBING && manager.fencing != null
                         ? List.copyOf(manager.fencing.unprobed())
-                        : List.of());
+                        : List.of(),
+                entry == null ? "" : UnitLog.quote(guest(resource.sid(), entry).staleLock()));
+    }
+
+    private GuestReport guest(String sid, ServiceEntry entry) {
+        return lrms.getOrDefault(entry.node, LrmStatus.MISSING).guest(sid);
     }
 
     /** A command or a query can contain a password, and every local user can read the facts. */
@@ -282,7 +289,8 @@ final class HaFileSummary {
     }
 
     /** Returns the failures of a service, beginning with that on its own node. */
-    private List<HaServiceDetails.Failure> failures(String sid, String home) {
+    private List<HaServiceDetails.Failure> failures(String sid, @Nullable ServiceEntry entry) {
+        String home = entry == null ? "" : entry.node;
         List<HaServiceDetails.Failure> failures = new ArrayList<>();
         lrms.forEach((node, lrm) -> {
             FailureReport report = lrm.failures().get(sid);
@@ -297,6 +305,11 @@ final class HaFileSummary {
                                 report.isBlocked()));
             }
         });
+        FailedMove move = entry == null ? null : entry.failedMove;
+        if (move != null && move.isShown(sid, Objects.requireNonNullElse(manager.timestamp, 0L))) {
+            failures.add(new HaServiceDetails.Failure(
+                    home, Math.max(1, move.count()), UnitLog.quote(move.describe()), false, false));
+        }
         return failures.stream().limit(MAX_REASONS).toList();
     }
 

@@ -104,7 +104,8 @@ class HaFilesProbeTest {
                 List.of(),
                 List.of(),
                 false,
-                List.of());
+                List.of(),
+                "");
         assertThat(read())
                 .contains(new HaClusterState(
                         77_000,
@@ -304,5 +305,21 @@ class HaFilesProbeTest {
                 .containsExactly(
                         new HaFacts.Event(7, "service-started", "info", "new", "vm:1", "a"),
                         new HaFacts.Event(9, "service-started", "info", "old"));
+    }
+
+    @Test
+    void aFailedMoveAndAStaleLockAreFactsOfTheirGuest() throws IOException {
+        String cause =
+                "cannot migrate local bind mount point 'mp0' (task UPID:a:0000A1B2:00C3D4E5:6B3A1F00:vzmigrate:201:root@pam:)";
+        write("ha/resources.cfg", "ct: 201\n");
+        write("ha/manager_status", """
+                {"timestamp": 4000, "node_status": {"a": "online"}, "service_status": {"ct:201": {"state": "started", "node": "a",
+                 "failed_move": {"target": "b", "time": 1000, "count": 2, "cause": "%s"}}}}""".formatted(cause));
+        write("nodes/a/lrm_status", "{\"quorate\": {\"guests\": {\"ct:201\": {\"stale_lock\": \"backup\"}}}}");
+        HaClusterState.Service service = read().orElseThrow().services().getFirst();
+        assertThat(service.failures())
+                .containsExactly(
+                        new HaServiceDetails.Failure("a", 2, "its move to b has failed: " + cause, false, false));
+        assertThat(service.details()).extracting(HaServiceDetails::staleLock).isEqualTo("backup");
     }
 }

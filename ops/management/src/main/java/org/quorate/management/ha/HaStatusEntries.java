@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -17,8 +18,10 @@ import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.status.Disarm;
+import org.quorate.ha.status.FailedMove;
 import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.FencingReport;
+import org.quorate.ha.status.GuestReport;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.LrmState;
 import org.quorate.ha.status.LrmStatus;
@@ -262,6 +265,31 @@ public record HaStatusEntries(HaSnapshot snapshot) {
                         .map(each -> failureCount(each.getKey(), each.getValue()))
                         .collect(Collectors.joining(", ", sid + " has had ", ".")))
                 .toList();
+    }
+
+    /** Returns the sentences about failed moves and stale locks of all services. */
+    public List<String> notices() {
+        return snapshot.status().services.keySet().stream()
+                .flatMap(sid -> notices(sid).stream())
+                .toList();
+    }
+
+    List<String> notices(String sid) {
+        List<String> notices = new ArrayList<>();
+        snapshot.entry(sid).ifPresent(entry -> {
+            FailedMove move = entry.failedMove;
+            if (move != null && move.isShown(sid, snapshot.now().toEpochSecond())) {
+                notices.add(sid + " stays on " + entry.node + ", because " + move.describe()
+                        + (move.cause().isEmpty() ? "; see 'journalctl -u quorate-ha' on " + entry.node : "") + '.');
+            }
+            String lock = snapshot.lrm(entry.node).guest(sid).staleLock();
+            if (!lock.isEmpty() && FencingAdvice.isReporting(snapshot, entry.node)) {
+                notices.add(sid + " has the lock '" + lock
+                        + "', which no task holds, so its backups and migrations fail. Run '"
+                        + GuestReport.unlockCommand(sid) + "' on " + entry.node + '.');
+            }
+        });
+        return notices;
     }
 
     private ObjectNode serviceEntry(String sid) {

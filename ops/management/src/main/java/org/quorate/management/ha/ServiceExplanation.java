@@ -12,6 +12,7 @@ import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.status.Disarm;
+import org.quorate.ha.status.FailedMove;
 import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.NodeState;
@@ -112,6 +113,7 @@ final class ServiceExplanation {
         }
         String summary = ofEntry(resource, entry);
         addFailures(resource);
+        reasons.addAll(entries.notices(sid));
         snapshot.lrms().forEach((node, lrm) -> {
             if (lrm.guard() != null && lrm.guard().strays().sids().contains(sid)) {
                 reasons.add("The LRM of " + node + " has found it running there, although it belongs to " + entry.node
@@ -198,7 +200,15 @@ final class ServiceExplanation {
             reasons.addAll(waiting);
             return afterNode(entry, "waits to start on " + entry.node);
         }
-        reasons.add(placement.whyOn(entry));
+        FailedMove move = entry.failedMove;
+        long backoffSeconds = move == null || !snapshot.status().isOnline(move.target())
+                ? 0
+                : move.backoffLeft(sid, snapshot.now().toEpochSecond());
+        reasons.add(
+                backoffSeconds == 0
+                        ? placement.whyOn(entry)
+                        : "After the failed move, the master does not move it on its own for another " + backoffSeconds
+                                + " s. Fix the cause, and run 'ha-manager cleanup " + sid + "' to end that wait.");
         return afterNode(entry, (entry.running ? "runs on " : "is starting on ") + entry.node);
     }
 

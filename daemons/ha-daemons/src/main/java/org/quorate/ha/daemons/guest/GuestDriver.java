@@ -133,6 +133,53 @@ public final class GuestDriver implements ResourceDriver {
         }
     }
 
+    @Override
+    public Optional<String> inspectLock(String sid) {
+        try {
+            removeMigrationLock(sid);
+            String file = files.read(sid).orElse("");
+            // A task that has just ended has removed its lock since the first reading.
+            return isStale(sid, GuestFiles.lockIn(file)) && files.read(sid).equals(Optional.of(file))
+                    ? Optional.of(GuestFiles.lockIn(file))
+                    : Optional.empty();
+        } catch (IOException | HaException e) {
+            // The next job tries again, which is how a lock goes once the quorum is back.
+            log.accept("cannot check or remove the lock of " + sid + " - " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** The lock of a VM that no longer executes stays until its next start, because nothing else marks its QEMU as a leftover. */
+    private void removeMigrationLock(String sid) throws IOException {
+        String file = files.read(sid).orElse("");
+        if (GuestFiles.lockIn(file).equals("migrate") && isStale(sid, "migrate") && executesOrIsOff(sid)) {
+            unlock(sid, file);
+        }
+    }
+
+    private boolean executesOrIsOff(String sid) throws IOException {
+        String id = id(sid);
+        return !isVm(sid)
+                || processes.qemu(id).isEmpty()
+                || !perl.qemuStatuses(Set.of(id))
+                        .getOrDefault(id, "postmigrate")
+                        .equals("postmigrate");
+    }
+
+    /** Returns whether no task can hold this lock. The task that has just migrated a running VM here is on another node. */
+    private boolean isStale(String sid, String lock) throws IOException {
+        String id = id(sid);
+        return TASK_LOCKS.contains(lock)
+                && !(lock.equals("migrate") && arriving(id).isPresent())
+                && !processes.tasks().has(task -> task.mayHold(id, lock));
+    }
+
+    private void unlock(String sid, String file) {
+        if (files.unlock(sid, file)) {
+            log.accept("removed the stale lock '" + GuestFiles.lockIn(file) + "' from " + sid);
+        }
+    }
+
     private void finishMigration(String sid, Qemu target) throws IOException {
         String id = id(sid);
         String status = perl.qemuStatuses(Set.of(id)).get(id);
@@ -177,6 +224,11 @@ public final class GuestDriver implements ResourceDriver {
                 removeLeftovers(sid);
             } else if (!isOnline) {
                 stop(sid, OptionalInt.empty());
+            } else {
+                // If the VM has only just arrived, the lock of this migration must not be taken for that of its
+                // arrival.
+                retain(sid);
+                removeMigrationLock(sid);
             }
             task("migrate", sid, target, isOnline ? "1" : "0");
         } catch (IOException e) {
@@ -230,10 +282,8 @@ public final class GuestDriver implements ResourceDriver {
             log.accept("stopping the QEMU that an interrupted task has left of " + sid);
             task("kill", sid);
         }
-        // The task that has just migrated a running guest here is on another node.
-        boolean mayBeArriving = lock.equals("migrate") && arriving(id).isPresent();
-        if (TASK_LOCKS.contains(lock) && !mayBeArriving && files.unlock(sid, file)) {
-            log.accept("removed the stale lock '" + lock + "' from " + sid);
+        if (isStale(sid, lock)) {
+            unlock(sid, file);
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.quorate.host.ProxmoxTaskLog;
 import org.quorate.host.Subprocess;
 
 /** Runs the script {@code proxmox.pl}, whose head lists its commands. Any thread may call it. */
@@ -33,13 +34,22 @@ public final class ProxmoxPerl {
     /** How long the last output is awaited. A guest that has inherited the pipe can keep it open forever. */
     private static final Duration DRAIN_TIME = Duration.ofSeconds(2);
 
+    /** The end of a task's log has its errors, and the log of a long migration has megabytes. */
+    private static final int MAX_LOG_BYTES = 64 << 10;
+
     private final Path modules;
+    private final Path taskLogs;
 
     /** The script is read at once, because an upgrade may replace the jar. */
     private final String script;
 
     public ProxmoxPerl(Path modules) {
+        this(modules, ProxmoxTaskLog.DIRECTORY);
+    }
+
+    ProxmoxPerl(Path modules, Path taskLogs) {
         this.modules = modules;
+        this.taskLogs = taskLogs;
         try (InputStream in = Objects.requireNonNull(ProxmoxPerl.class.getResourceAsStream("proxmox.pl"))) {
             // Only ASCII is certain to survive as an argument in every locale, and only a comment has anything else.
             script = new String(in.readAllBytes(), UTF_8).replaceAll("\\P{ASCII}", "");
@@ -119,11 +129,29 @@ public final class ProxmoxPerl {
             reader.join(DRAIN_TIME);
             if (status != 0) {
                 throw new IOException(
-                        Objects.requireNonNullElse(lastLine.get(), "Perl has exited with status " + status));
+                        explain(Objects.requireNonNullElse(lastLine.get(), "Perl has exited with status " + status)));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the wait for the task was interrupted");
+        }
+    }
+
+    /** Turns the line {@code UPID STATUS} into the cause from the task's log and the task's id. Any other error is its own cause. */
+    private String explain(String error) {
+        String[] words = error.split(" ", 2);
+        return ProxmoxTaskLog.of(words[0])
+                .map(task -> causeOf(task, words[words.length - 1]) + " (task " + task.upid() + ")")
+                .orElse(error);
+    }
+
+    private String causeOf(ProxmoxTaskLog task, String status) {
+        try (InputStream log = Files.newInputStream(task.file(taskLogs))) {
+            log.skipNBytes(Math.max(0, Files.size(task.file(taskLogs)) - MAX_LOG_BYTES));
+            return ProxmoxTaskLog.failureIn(new String(log.readNBytes(MAX_LOG_BYTES), UTF_8))
+                    .orElse(status);
+        } catch (IOException e) {
+            return status + "; the task's log cannot be read";
         }
     }
 

@@ -41,7 +41,7 @@ sub task_runs {
     return $fields[0] ne 'Z' && $fields[19] == $started;
 }
 
-# A task reports its failure only in its log.
+# A task reports its failure only in its log. The manager reads the cause there, by the id that precedes the status.
 sub await_task {
     my ($upid) = @_;
     my ($pid, $started) = ($upid // '') =~ /^UPID:[^:]+:([0-9A-Fa-f]+):([0-9A-Fa-f]+):/
@@ -52,7 +52,7 @@ sub await_task {
     }
     load('PVE::Tools');
     my $status = PVE::Tools::upid_read_status($upid) =~ s/^TASK (ERROR: )?//r;
-    die "$status\n" if $status !~ /^(OK|WARNINGS: \d+)$/;
+    die "$upid $status\n" if $status !~ /^(OK|WARNINGS: \d+)$/;
 }
 
 sub set_attribute {

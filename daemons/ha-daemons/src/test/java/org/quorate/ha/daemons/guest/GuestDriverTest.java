@@ -68,7 +68,7 @@ class GuestDriverTest {
         return new GuestDriver(
                 "a",
                 new PveMount(new LinuxMountPoint(root.resolve("etc/pve"))),
-                new ProxmoxPerl(directory),
+                new ProxmoxPerl(directory, root.resolve("var/log/pve/tasks")),
                 processes,
                 () -> System.nanoTime() + skippedNanos,
                 lines::add);
@@ -175,15 +175,85 @@ class GuestDriverTest {
         configure(CT, "tags: unclean\n");
         driver.start(CT);
         assertThat(driver.move(CT, "b", true)).isTrue();
-        assertThat(lines).contains(CT + " has moved, but with an error - migration problems");
+        assertThat(lines).anyMatch(line -> line.startsWith(CT + " has moved, but with an error - removing local copy"));
         driver.start(VM);
-        assertFails(() -> driver.move(VM, "b", true), "migration problems");
+        assertFails(() -> driver.move(VM, "b", true), "online migrate failure");
         assertThat(calls())
                 .filteredOn(call -> !call.contains("vm_start"))
                 .containsExactly(
                         "LXC::Status vm_shutdown node=a timeout=60 vmid=ID",
                         "LXC migrate_vm node=a online=0 target=b vmid=ID",
                         "Qemu migrate_vm force=1 node=a online=1 target=b vmid=ID with-local-disks=1");
+    }
+
+    @Test
+    void aRefusedMigrationGivesTheCauseFromTheLogOfItsTask() throws IOException {
+        configure(CT, "mp0: /mnt/nas/media,mp=/media\n");
+        assertFails(() -> driver.move(CT, "b", false), "cannot migrate local bind mount point 'mp0' (task UPID:a:");
+        configure(CT, "mp0: /mnt/nas/media,mp=/media,shared=1\n");
+        assertThat(driver.move(CT, "b", false)).isTrue();
+
+        qemu("", "ide2: local:iso/tools.iso,media=cdrom\n");
+        assertFails(() -> driver.move(VM, "b", true), "'local:iso/tools.iso': local cdrom image (task UPID:a:");
+        assertThat(runs(VM)).isTrue();
+    }
+
+    @Test
+    void aFailedMigrationLeavesNoLock() throws IOException {
+        long pid = qemu("", "tags: cut-while-preparing\n");
+        assertFails(() -> driver.move(VM, "b", true), "cannot migrate");
+        assertThat(file(VM, "a")).content().contains("lock: migrate");
+        assertThat(driver.inspectLock(VM)).isEmpty();
+        assertThat(file(VM, "a")).hasContent("tags: cut-while-preparing\n");
+        assertThat(pid()).isEqualTo(pid);
+
+        configure(CT, "tags: cut-while-preparing\n");
+        assertFails(() -> driver.move(CT, "b", false), "no quorum");
+        assertThat(driver.inspectLock(CT)).isEmpty();
+        assertThat(file(CT, "a")).content().doesNotContain("lock");
+    }
+
+    @Test
+    void theLockOfAnEarlierMigrationDoesNotRefuseTheNext() throws IOException {
+        qemu("", "lock: migrate\n");
+        assertFails(() -> driver.move(VM, "b", true), "online migrate failure");
+    }
+
+    @Test
+    void aVmThatLeavesRightAfterItsArrivalLosesTheLockOfThatAttemptAtOnce() throws IOException {
+        qemu("-incoming defer -status paused", "tags: cut-while-preparing\n");
+        assertFails(() -> driver.move(VM, "b", true), "no quorum");
+        driver.inspectLock(VM);
+        assertThat(file(VM, "a")).content().doesNotContain("lock");
+        assertThat(status()).isEqualTo("paused");
+    }
+
+    @Test
+    void aSourceThatHasStoppedExecutingKeepsItsLockUntilItIsReplaced() throws IOException {
+        long leftover = qemu("", "tags: cut-before-copy\n");
+        assertFails(() -> driver.move(VM, "b", true), "Permission denied");
+        driver.inspectLock(VM);
+        assertIsReplaced(leftover);
+        assertThat(file(VM, "a")).content().doesNotContain("lock");
+    }
+
+    @Test
+    void aLockThatATaskMayHoldIsNeitherRemovedNorReported() throws Exception {
+        qemu("-incoming defer -status running", "lock: migrate\n");
+        assertThat(driver.inspectLock(VM)).isEmpty();
+        assertThat(file(VM, "a")).hasContent("lock: migrate\n");
+
+        configure(CT, "lock: migrate\n");
+        Process holder = task("vzmigrate");
+        assertThat(driver.inspectLock(CT)).isEmpty();
+        assertThat(file(CT, "a")).hasContent("lock: migrate\n");
+
+        configure(CT, "lock: snapshot\n");
+        holder.destroyForcibly().waitFor();
+        assertThat(driver.inspectLock(CT)).contains("snapshot");
+        assertThat(file(CT, "a")).hasContent("lock: snapshot\n");
+        configure(CT, "lock: mounted\n");
+        assertThat(driver.inspectLock(CT)).isEmpty();
     }
 
     @Test

@@ -21,8 +21,9 @@ public final class RecentServiceFailureCheck extends HealthCheck {
     public RecentServiceFailureCheck() {
         super("QR-HA-026", DoctorCheckStage.CONSEQUENCE, "An HA service has failed recently", """
                 The service has failed, and HA has restarted or moved it, or a stop or a move has failed. Nothing shows
-                that the cause is gone. The finding quotes the error of the unit, the agent or the check. It ends after
-                the service's failure-timeout, which is ten minutes by default, or with 'ha-manager cleanup'.
+                that the cause is gone. The finding quotes the error of the unit, the agent, the check or Proxmox's task.
+                It ends after the service's failure-timeout, which is ten minutes by default, or with 'ha-manager cleanup'.
+                A failed move is reported until its back-off has ended.
                 """);
     }
 
