@@ -10,9 +10,13 @@ import java.util.regex.Pattern;
  * @param subject usually the id of a guest; empty for a backup of several guests
  */
 record ProxmoxTask(String type, String subject) {
-    /** Consoles, stops, requests to the HA manager, bulk actions that fork a task for each guest, and work on the node itself. */
+    /**
+     * Consoles, stops, requests to the HA manager, bulk actions that fork a task for each guest, and work on the node itself or its
+     * storage, whose death could leave half a pool. The subject of such a task may be a number, such as that of an OSD.
+     */
     private static final Pattern HARMLESS = Pattern.compile("(vnc|spice|term)(proxy|shell)|(qm|vz)(stop|shutdown)"
-            + "|ha(start|stop|migrate)|(start|stop|migrate|suspend)all"
+            + "|ha(start|stop|migrate)|(start|stop|migrate|suspend)all|bulk-[\\w-]+"
+            + "|ceph[\\w-]+|diskinit|wipedisk|(dir|lvm|lvmthin|zfs)(create|remove)|prunebackups|pbs-download|ociregistrypull"
             + "|aptupdate|download|imgcopy|srv(start|stop|restart|reload)|reloadnetworkall|acme\\w+|auth-realm-sync");
 
     /** Parses {@code UPID:NODE:PID:PSTART:TIME:TYPE:ID:USER:}, which may be truncated in the name of a process. */

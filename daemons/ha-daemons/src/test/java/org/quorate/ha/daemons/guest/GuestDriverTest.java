@@ -288,6 +288,7 @@ class GuestDriverTest {
     void aLockIsRemovedOnlyAfterItsTaskHasDied() throws Exception {
         configure(VM, "cores: 2\nlock: snapshot\n\n[old]\nlock: backup\n");
         task("vncproxy");
+        task("cephdestroyosd");
         Process holder = task("qmsnapshot");
         assertFails(() -> driver.start(VM), "VM is locked (snapshot)");
         holder.destroyForcibly().waitFor();
