@@ -53,6 +53,7 @@ import org.quorate.diagnosis.preflight.Preflight;
 import org.quorate.diagnosis.preflight.PreflightJson;
 import org.quorate.diagnosis.preflight.ReplicaAge;
 import org.quorate.management.firewall.FirewallDialect;
+import org.quorate.management.rolling.state.RollingDetails;
 import org.quorate.management.rolling.state.RollingPlan;
 import org.quorate.management.rolling.state.RollingState;
 import org.quorate.services.report.QuorumFlag;
@@ -236,7 +237,10 @@ final class PublishedJsonTest {
         add(JsonOutput.quorum(new QuorumStatus(null, 1, RingId.NONE, false, List.of(), null)));
         add(RollingFormatter.json(Optional.empty()));
         add(RollingFormatter.json(Optional.of(RollingState.begin(
-                1, new RollingPlan(List.of("a", "b"), List.of("true"), false, "", "", false, false, 60), 1))));
+                1,
+                new RollingPlan(List.of("a", "b"), List.of("true"), false, "", "", false, false, 60),
+                RollingDetails.NONE,
+                1))));
         add(JsonOutput.cmapEntry("a.b", CmapValue.ofBytes(CmapType.BINARY, new byte[1])));
     }
 

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         name = "rolling",
         description = {
             "Restart, reboot or run a command on one node at a time.",
-            "Each node checks that the cluster can spare it, moves its HA services away, acts, is verified, and gets its services back. Any failure or timeout pauses the operation. It goes on if this command or its node ends."
+            "Each node checks that the cluster can spare it, moves its HA services away if necessary, acts, is verified, and gets its guests, storage and services back. Any failure or timeout pauses the operation. It goes on if this command or its node ends."
         },
         subcommands = {
             RollingStartCommand.Restart.class,
@@ -124,7 +124,8 @@ public final class RollingCommand {
 
         @Option(
                 names = "--skip",
-                description = "Go on without the failed or interrupted step, which you have completed by hand.")
+                description =
+                        "Go on without the failed or interrupted step, which you have completed by hand, or without a guest or OSD that is not back.")
         private boolean skips;
 
         @Option(names = "--no-wait", description = NO_WAIT)

@@ -29,7 +29,9 @@ public final class RollingFormatter {
         }
         lines.add("The steps on each node are:");
         plan.steps().forEach(step -> lines.add("  " + describe(step, plan)));
-        lines.add("A VM migrates live. Any other HA service is interrupted by each move.");
+        lines.add(preview.interruptions().isEmpty() ? "It interrupts no guest and no HA service." : "It interrupts:");
+        preview.interruptions().forEach(interruption -> lines.add("  " + interruption.text()));
+        lines.addAll(preview.remarks());
         lines.add("'quorate rolling pause' or 'quorate rolling abort' stops the operation after its current step.");
         return String.join("\n", lines);
     }
@@ -37,6 +39,7 @@ public final class RollingFormatter {
     private static String describe(RollingStep step, RollingPlan plan) {
         return step.description()
                 + switch (step) {
+                    case DRAIN -> plan.onlyRestarts() ? ", unless they can keep running" : "";
                     case BEFORE -> ": " + plan.before();
                     case COMMAND -> ": " + RollingJob.quoted(plan.command());
                     case RESTART -> plan.command().isEmpty() ? "" : ", if an upgrade has left old ones running";
@@ -71,6 +74,13 @@ public final class RollingFormatter {
                 state.output().isEmpty()
                         ? ""
                         : "End of the output:\n" + state.output().indent(2));
+        List<String> noout = state.details().turn().noout();
+        if (!noout.isEmpty()) {
+            text.append("Ceph's noout on " + String.join(", ", noout)
+                    + (state.status().hasEnded()
+                            ? " is being cleared.\n"
+                            : " stays until the node is back, or until an abort.\n"));
+        }
         return (text + advice(state)).strip();
     }
 
@@ -84,7 +94,12 @@ public final class RollingFormatter {
                 "\nIf you have completed it by hand: quorate rolling resume --skip\nTo give up: quorate rolling abort";
         return switch (state.status()) {
             case RUNNING, DONE -> "";
-            case PAUSED -> "To go on: quorate rolling resume\nTo give up: quorate rolling abort";
+            case PAUSED ->
+                "To go on: quorate rolling resume"
+                        + (state.awaitsRecovery()
+                                ? "\nTo go on without what is not back: quorate rolling resume --skip"
+                                : "")
+                        + "\nTo give up: quorate rolling abort";
             case JOB_FAILED -> "To repeat the step: quorate rolling resume" + others;
             case JOB_LOST -> "To repeat the step: quorate rolling resume --retry" + others;
             case ABORTED ->

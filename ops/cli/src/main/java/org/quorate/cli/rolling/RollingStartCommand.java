@@ -13,6 +13,7 @@ import org.quorate.cli.command.WatchOption;
 import org.quorate.diagnosis.probe.NodeFactsCollector;
 import org.quorate.diagnosis.probe.NodePaths;
 import org.quorate.management.rolling.RollingOperation;
+import org.quorate.management.rolling.state.RollingDetails;
 import org.quorate.management.rolling.state.RollingPlan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -44,6 +45,13 @@ abstract class RollingStartCommand extends RollingCommand.Subcommand {
     private String after = "";
 
     @Option(
+            names = "--check",
+            paramLabel = "HOOK",
+            description =
+                    "A shell command that succeeds only while replicated storage such as DRBD is in sync. Each node waits for it before and after its turn.")
+    private String check = "";
+
+    @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             description = "Pause if a step takes longer; from 60 to 86400. Default: ${DEFAULT-VALUE}")
@@ -65,7 +73,9 @@ abstract class RollingStartCommand extends RollingCommand.Subcommand {
 
     int start(List<String> command, boolean reboots, boolean stopsGuests) throws IOException, CommandFailure {
         RollingPlan request;
+        RollingDetails details;
         try {
+            details = RollingDetails.of(check, drains());
             request = new RollingPlan(
                     chosenNodes(), command, reboots, before, after, stopsGuests, ignoresPreflight, timeoutSeconds);
         } catch (IllegalArgumentException e) {
@@ -74,7 +84,7 @@ abstract class RollingStartCommand extends RollingCommand.Subcommand {
         RollingOperation operation = operation();
         console.warn("Checking all nodes ...");
         RollingOperation.Preview preview =
-                operation.preview(request, new DoctorInspector(new NodeFactsCollector(NodePaths.machine())));
+                operation.preview(request, details, new DoctorInspector(new NodeFactsCollector(NodePaths.machine())));
         console.print(RollingFormatter.plan(preview));
         if (isDryRun) {
             console.print("Dry run: nothing was changed.");
@@ -91,6 +101,10 @@ abstract class RollingStartCommand extends RollingCommand.Subcommand {
         return show(operation.start(preview), !returnsAtOnce);
     }
 
+    boolean drains() {
+        return false;
+    }
+
     /** An empty variable in a script must not select all nodes. */
     private List<String> chosenNodes() throws CommandFailure {
         if (nodes != null && (nodes.isEmpty() || nodes.contains(""))) {
@@ -101,6 +115,14 @@ abstract class RollingStartCommand extends RollingCommand.Subcommand {
 
     @Command(name = "restart", description = "Restart corosync, pmxcfs, quorate-api and the HA manager on each node.")
     static final class Restart extends RollingStartCommand {
+        @Option(names = "--drain", description = "Move the HA services away, although they could keep running.")
+        private boolean drains;
+
+        @Override
+        boolean drains() {
+            return drains;
+        }
+
         @Override
         int run() throws IOException, CommandFailure {
             return start(List.of(), false, false);

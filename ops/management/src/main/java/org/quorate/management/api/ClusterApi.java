@@ -33,7 +33,9 @@ import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.keys.StagedAuthkey;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.peer.PeerApiClient;
+import org.quorate.management.rolling.FailedMoves;
 import org.quorate.management.rolling.NodeActivity;
+import org.quorate.management.rolling.ReplicatedStorage;
 
 /**
  * The management requests that a node answers over HTTPS or ssh (spec 70 §5). The paths below {@code /quorate} are
@@ -237,6 +239,21 @@ public final class ClusterApi {
                 AccessLevel.ROOT,
                 ParameterSchema.NONE,
                 (_, _) -> NodeActivity.answer(managedHost));
+        table.add(
+                "GET " + ReplicatedStorage.PATH,
+                RequestSummary.object("Why Ceph or DRBD cannot do without this node during a rolling operation"),
+                AccessLevel.ROOT,
+                ParameterSchema.NONE.optional("reboots", ParameterFormat.FLAG),
+                (validatedParameters, _) ->
+                        new ReplicatedStorage(managedHost).answer(validatedParameters.isOn("reboots")));
+        table.add(
+                "GET " + FailedMoves.PATH,
+                RequestSummary.object(
+                        "Why guests have failed to migrate from this node in the last seconds, by service id"),
+                AccessLevel.ROOT,
+                ParameterSchema.NONE.required("seconds", ParameterFormat.atLeast(0)),
+                (validatedParameters, _) ->
+                        new FailedMoves(managedHost).answer(validatedParameters.number("seconds", 0)));
         table.add(
                 "POST " + StagedAuthkey.STAGE_PATH,
                 RequestSummary.change("Store a new authkey in /etc/corosync/authkey.next"),

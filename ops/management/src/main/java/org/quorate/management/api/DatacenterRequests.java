@@ -25,6 +25,7 @@ import org.quorate.management.RequestSummary;
 import org.quorate.management.access.UserConfig;
 import org.quorate.management.conf.SectionConfig;
 import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.GuestConfig;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.FileAccess;

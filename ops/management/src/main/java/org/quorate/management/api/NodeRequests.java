@@ -16,6 +16,7 @@ import org.quorate.management.ValidatedParameters;
 import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.conf.SectionConfig;
 import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.GuestConfig;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.peer.PeerApiClient;
 import org.quorate.management.spi.FileAccess;
@@ -131,7 +132,7 @@ final class NodeRequests {
                     guest + "/snapshot",
                     RequestSummary.list("The snapshots of a " + kind),
                     GUEST,
-                    parameters -> config(type, parameters).snapshotList());
+                    parameters -> snapshotList(config(type, parameters)));
             add(
                     table,
                     guest + "/status/current",
@@ -306,5 +307,19 @@ final class NodeRequests {
             resource.put("status", "stopped");
         }
         return resource.remove(List.of("id", "node"));
+    }
+
+    /** Lists the snapshots, and the current state as Proxmox VE does. */
+    private static List<ObjectNode> snapshotList(GuestConfig config) {
+        List<ObjectNode> list = new ArrayList<>();
+        config.snapshots()
+                .forEach((name, properties) -> list.add(PropertyJson.of(properties)
+                        .retain("description", "parent", "snaptime")
+                        .put("name", name)));
+        list.add(PropertyJson.of(config.current())
+                .retain("parent")
+                .put("name", "current")
+                .put("description", "You are here!"));
+        return list;
     }
 }

@@ -7,13 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.placement.CompiledRules;
+import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
@@ -32,6 +35,7 @@ public final class HaDrain {
     private final ManagerStatus status;
     private final CompiledRules rules;
     private final boolean isShuttingDown;
+    private final boolean rebalances;
 
     private HaDrain(HaFiles files) {
         // The queue is read first, so that a command which the master takes meanwhile is not missed.
@@ -39,6 +43,7 @@ public final class HaDrain {
         snapshot = files.snapshot();
         status = snapshot.status();
         rules = files.compiledRules();
+        rebalances = files.settings().autoRebalance();
         isShuttingDown = files.store
                 .readShutdownOrder()
                 .concerns(
@@ -81,8 +86,38 @@ public final class HaDrain {
         });
     }
 
-    /** Returns the ids of the managed services. */
-    public List<String> managed() {
+    /** Returns those of the guests that HA does not manage. */
+    public static List<String> unmanaged(ManagedHost host, List<String> guests) throws IOException {
+        List<String> managed =
+                guests.isEmpty() ? List.of() : read(host).map(HaDrain::managed).orElse(List.of());
+        return guests.stream().filter(Predicate.not(managed::contains)).toList();
+    }
+
+    /** Returns whether the master may move services by itself, in order to even out the load. */
+    public boolean rebalances() {
+        return rebalances;
+    }
+
+    /** Returns the node that has the service, or an empty string. */
+    public String nodeOf(String sid) {
+        return snapshot.entry(sid).map(entry -> entry.node).orElse("");
+    }
+
+    /** Returns the node of each service that its LRM reports as not moved. The report ends a round or two after the failure. */
+    public Map<String, String> failedMoves() {
+        Map<String, String> sources = new TreeMap<>();
+        snapshot.lrms()
+                .forEach((node, lrm) -> lrm.results().values().stream()
+                        .filter(result -> result.exitCode() != JobResult.SUCCESS
+                                && Stream.of(ServiceState.MIGRATE, ServiceState.RELOCATE)
+                                        .anyMatch(move -> move.word().equals(result.state()))
+                                && activeOn(node).contains(result.sid())
+                                && nodeOf(result.sid()).equals(node))
+                        .forEach(result -> sources.put(result.sid(), node)));
+        return sources;
+    }
+
+    private List<String> managed() {
         return snapshot.resources().bySid().values().stream()
                 .filter(Resource::isManaged)
                 .map(Resource::sid)
@@ -126,13 +161,17 @@ public final class HaDrain {
         List<String> groups = new ArrayList<>();
         for (String sid : away) {
             if (!rules.positivePartners(sid).isEmpty()
-                    && failsBack(sid)
-                    && rules.positivePartners(sid).stream().allMatch(this::failsBack)
+                    && returns(sid)
                     && rules.positivePartners(sid).stream().noneMatch(groups::contains)) {
                 groups.add(sid);
             }
         }
         return groups;
+    }
+
+    /** Returns whether the service moves back after a maintenance, which needs failback for its whole group. */
+    public boolean returns(String sid) {
+        return failsBack(sid) && rules.positivePartners(sid).stream().allMatch(this::failsBack);
     }
 
     private boolean failsBack(String sid) {

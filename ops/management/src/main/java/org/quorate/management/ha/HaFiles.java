@@ -283,7 +283,7 @@ final class HaFiles {
                 lrms,
                 store.readResources(),
                 comments,
-                scheduler(),
+                settings().scheduler(),
                 store.readFenceTopologies().keySet(),
                 store.readOptions().port(),
                 lrms.keySet().stream()
@@ -324,12 +324,12 @@ final class HaFiles {
         return "unable to read file '/etc/pve/" + PveStore.lrmStatusPath(node) + "'";
     }
 
-    private String scheduler() {
+    HaSettings settings() {
         try {
-            return store.readSettings().scheduler();
+            return store.readSettings();
         } catch (HaException e) {
             console.warn("unable to read file '/etc/pve/datacenter.cfg': " + e.getMessage());
-            return HaSettings.DEFAULTS.scheduler();
+            return HaSettings.DEFAULTS;
         }
     }
 

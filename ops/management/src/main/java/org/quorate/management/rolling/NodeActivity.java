@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.host.DlmLockspaces;
@@ -28,16 +30,26 @@ import org.quorate.management.spi.FileAccess;
  * @param corosyncUsers the programs that would have the node fenced, or stop their resources, if corosync stopped
  * @param guests the service ids of the running guests
  * @param replicas the kinds of replicated storage whose data the node holds
+ * @param knowsGuests whether its release deals with guests and storage, which 1.0.0 does not; the components below need that
+ * @param asksCeph whether it can ask Ceph about its daemons
+ * @param tasks the running tasks of Proxmox VE, such as {@code vzdump 100}
+ * @param dependents the units that systemd stops or restarts together with the cluster daemons
  */
 public record NodeActivity(
-        int format, boolean busy, List<String> corosyncUsers, List<String> guests, List<String> replicas) {
+        int format,
+        boolean busy,
+        List<String> corosyncUsers,
+        List<String> guests,
+        List<String> replicas,
+        boolean knowsGuests,
+        boolean asksCeph,
+        List<String> tasks,
+        List<String> dependents) {
     /** The route on which a node reports this to the others. */
     public static final String PATH = "/quorate/rolling";
 
     private static final List<String> DAEMONS = List.of("corosync", "pve-cluster", "quorate-api");
-    private static final Path SOCKETS = Path.of("/proc/net/unix");
-    private static final Path BLOCK_DEVICES = Path.of("/sys/block");
-    private static final Pattern OSD_SOCKET = Pattern.compile("(?m)/ceph-osd\\.\\d+\\.asok$");
+    private static final List<String> HA_DAEMONS = List.of("quorate-ha", "pve-ha-lrm", "pve-ha-crm");
     private static final Path QEMU_PIDS = Path.of("/run/qemu-server");
 
     /** Returns the answer of the route. */
@@ -49,8 +61,14 @@ public record NodeActivity(
             json.withArrayProperty("corosync_users").add("Pacemaker");
         }
         runningGuests(host).forEach(json.putArray("guests")::add);
-        replicatedStorage(host.files()).forEach(json.putArray("replicas")::add);
-        return json;
+        new ReplicatedStorage(host).kinds().forEach(json.putArray("replicas")::add);
+        new NodeTasks(host.files()).running().forEach(json.putArray("tasks")::add);
+        dependentUnits(host).forEach(json.putArray("dependents")::add);
+        return json.put("knows_guests", true).put("asks_ceph", new CephNode(host).canAsk());
+    }
+
+    static NodeActivity of(ManagedHost host, String node) throws IOException {
+        return of(host, host.etcPve().requireCluster().requiredNode(node));
     }
 
     static NodeActivity of(ManagedHost host, NodelistEntry node) throws IOException {
@@ -60,18 +78,26 @@ public record NodeActivity(
                     ? answer(host)
                     : new PeerApiClient(host).call(node, PeerApiClient.QUESTION_SECONDS, "GET", PATH, Map.of());
         } catch (IOException e) {
-            if (OperationException.of(e).kind() == OperationException.Kind.UNKNOWN_REQUEST) {
-                return new NodeActivity(0, false, List.of(), List.of(), List.of());
+            if (OperationException.of(e).kind() != OperationException.Kind.UNKNOWN_REQUEST) {
+                throw new OperationException("quorate-api on node '" + node.name() + "' cannot be queried: "
+                        + OperationException.of(e).text());
             }
-            throw new OperationException("quorate-api on node '" + node.name() + "' cannot be queried: "
-                    + OperationException.of(e).text());
+            json = ApiJson.object().put("busy", false);
         }
         return new NodeActivity(
                 json.path("format").asInt(),
                 json.path("busy").asBoolean(true),
-                json.path("corosync_users").valueStream().map(JsonNode::asText).toList(),
-                json.path("guests").valueStream().map(JsonNode::asText).toList(),
-                json.path("replicas").valueStream().map(JsonNode::asText).toList());
+                texts(json, "corosync_users"),
+                texts(json, "guests"),
+                texts(json, "replicas"),
+                json.path("knows_guests").asBoolean(),
+                json.path("asks_ceph").asBoolean(),
+                texts(json, "tasks"),
+                texts(json, "dependents"));
+    }
+
+    static List<String> texts(JsonNode json, String member) {
+        return json.path(member).valueStream().map(JsonNode::asText).toList();
     }
 
     /** A job is launched under the machine's lock, so this order of the two tests cannot miss one. */
@@ -101,20 +127,31 @@ public record NodeActivity(
         return false;
     }
 
-    private static List<String> replicatedStorage(FileAccess files) throws IOException {
-        List<String> kinds = new ArrayList<>();
-        if (OSD_SOCKET.matcher(files.text(SOCKETS)).find()) {
-            kinds.add("Ceph");
+    private static Set<String> dependentUnits(ManagedHost host) throws IOException {
+        Set<String> all = new TreeSet<>();
+        List<String> next = Stream.concat(DAEMONS.stream(), HA_DAEMONS.stream()).toList();
+        while (!next.isEmpty()) {
+            next = unitProperties(host, "RequiredBy,RequisiteOf,BoundBy,ConsistsOf,PropagatesStopTo", next).stream()
+                    .distinct()
+                    .filter(unit -> !all.contains(unit))
+                    .toList();
+            all.addAll(next);
         }
-        if (files.isDirectory(BLOCK_DEVICES)
-                && files.list(BLOCK_DEVICES).stream()
-                        .anyMatch(device -> String.valueOf(device.getFileName()).startsWith("drbd"))) {
-            kinds.add("DRBD");
-        }
-        return kinds;
+        return all;
     }
 
-    private static List<String> runningGuests(ManagedHost host) throws IOException {
+    /** Returns the words in these properties of the units. systemctl quotes a word that has a backslash. */
+    static List<String> unitProperties(ManagedHost host, String properties, List<String> units) throws IOException {
+        String[] words = Stream.concat(
+                        Stream.of("systemctl", "show", "--property=" + properties, "--value", "--"), units.stream())
+                .toArray(String[]::new);
+        return Stream.of(new String(host.programs().output(new byte[0], words), UTF_8).split("\\s+"))
+                .filter(word -> !word.isEmpty())
+                .map(word -> word.replace("\"", "").replace("\\\\", "\\"))
+                .toList();
+    }
+
+    static List<String> runningGuests(ManagedHost host) throws IOException {
         FileAccess files = host.files();
         List<String> guests = new ArrayList<>();
         for (Path file : files.isDirectory(QEMU_PIDS) ? files.list(QEMU_PIDS) : List.<Path>of()) {

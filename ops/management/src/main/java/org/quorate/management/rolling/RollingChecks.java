@@ -1,11 +1,13 @@
 package org.quorate.management.rolling;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -18,18 +20,33 @@ import org.quorate.management.ha.HaDrain;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.join.PendingJoin;
 import org.quorate.management.keys.AuthkeyRotationPhase;
+import org.quorate.management.peer.PeerApiClient;
+import org.quorate.management.rolling.state.RollingDetails;
 import org.quorate.management.rolling.state.RollingPlan;
 import org.quorate.management.rolling.state.RollingState;
 import org.quorate.management.rolling.state.RollingStep;
 import org.quorate.management.spi.ClusterInspector;
 
 /** The conditions of the steps. Each method collects fresh facts, and throws if one is missing or in the way. */
-record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan plan) {
+record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan plan, RollingDetails details) {
     private static final int MAX_SHOWN = 5;
 
-    /** Requires that the node could begin its turn now. */
+    /** Ceph is asked up to four times. */
+    private static final int STORAGE_SECONDS = 60;
+
+    TurnEffects effects() {
+        return new TurnEffects(host, plan, details);
+    }
+
+    /** Requires that this node could begin its turn now. */
     void requireTurnPossible(String node) throws IOException {
         Map<String, String> _ = forecasts(List.of(node), false);
+        requirePassingCheck();
+    }
+
+    private void requirePassingCheck() throws IOException {
+        requireNone(
+                new ReplicatedStorage(host).failureOf(details.check()).stream().toList());
     }
 
     /**
@@ -40,7 +57,11 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
     Map<String, String> forecasts(List<String> nodes, boolean inheritsMaintenance) throws IOException {
         requireSpareVotes(nodes);
         // The hook may be there to stop what is in the way.
-        requireIdleNodes(nodes, plan.before().isEmpty());
+        Map<String, NodeActivity> activities =
+                requireIdleNodes(nodes, plan.before().isEmpty());
+        for (String node : nodes) {
+            requireSpareReplicas(node, Objects.requireNonNull(activities.get(node)), true);
+        }
         ClusterInspector.Inspection inspection = requireVerified();
         Optional<HaDrain> ha = requireSettledHa();
         Map<String, String> forecasts = new HashMap<>();
@@ -48,7 +69,7 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
             if (ha.isEmpty()) {
                 forecasts.put(node, "no HA services");
             } else if (!inheritsMaintenance) {
-                forecasts.put(node, forecast(ha.get(), inspection, node));
+                forecasts.put(node, forecast(ha.get(), inspection, node, Objects.requireNonNull(activities.get(node))));
             } else if (node.equals(nodes.getFirst())) {
                 forecasts.put(node, "its turn ends the HA maintenance that the aborted operation has left");
             } else {
@@ -58,11 +79,18 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
         return forecasts;
     }
 
-    private String forecast(HaDrain ha, ClusterInspector.Inspection inspection, String node) throws OperationException {
+    private String forecast(HaDrain ha, ClusterInspector.Inspection inspection, String node, NodeActivity activity)
+            throws IOException {
         if (ha.activeOn(node).isEmpty()) {
             return ha.isMaintenanceRequested(node) ? "is in HA maintenance, and stays there" : "no running HA services";
         }
+        if (!effects().movesServices(node, activity, ha)) {
+            return String.join(", ", ha.activeOn(node)) + (ha.activeOn(node).size() == 1 ? " keeps" : " keep")
+                    + " running on the node";
+        }
         requireNone(HaDrain.obstaclesToLeave(host, ha.activeOn(node), node));
+        requireNone(new MigrationCheck(host.files())
+                .obstacles(ha.activeOn(node), node, !activity.tasks().isEmpty()));
         if (plan.ignoresPreflight()) {
             return "move " + String.join(", ", ha.activeOn(node)) + " without a preflight";
         }
@@ -84,7 +112,18 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
                 .collect(Collectors.joining("; "));
     }
 
-    void requireStartable(ClusterInspector.Inspection inspection, List<String> sids, String node)
+    /** Requires that the services which the end of the node's maintenance brings back can migrate, and start there. */
+    void requireReturnPossible(HaDrain ha, String node) throws IOException {
+        requireStartable(requireVerified(), ha.displacedFrom(node), node);
+        MigrationCheck migrations = new MigrationCheck(host.files());
+        for (String sid : ha.displacedFrom(node)) {
+            if (ha.returns(sid)) {
+                requireNone(migrations.obstacles(List.of(sid), ha.nodeOf(sid), false));
+            }
+        }
+    }
+
+    private void requireStartable(ClusterInspector.Inspection inspection, List<String> sids, String node)
             throws OperationException {
         List<String> obstacles = plan.ignoresPreflight() ? List.of() : inspection.obstaclesToStart(sids, node);
         if (!obstacles.isEmpty()) {
@@ -95,18 +134,56 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
 
     /** Requires that the node could go down now. Only the hooks may run beside workloads that HA does not move. */
     void requireDispensable(String node, RollingStep step) throws IOException {
-        // The doctor comes first, because the other facts would grow old while it works.
+        // The doctor and the storage come first, because the other facts would grow old while they answer.
         ClusterInspector.Inspection _ = requireVerified();
-        requireIdleNodes(List.of(node), step.takesNodeDown());
-        if (requireSettledHa()
-                .filter(ha ->
-                        !ha.isMaintenanceRequested(node) || !ha.activeOn(node).isEmpty())
-                .isPresent()) {
+        // The drain may have taken long. Later in the turn, a hook may have stopped what is checked.
+        boolean isFirstJob = step == plan.steps().get(plan.steps().indexOf(RollingStep.DRAIN) + 1);
+        if (isFirstJob) {
+            requirePassingCheck();
+        }
+        if (isFirstJob || step == RollingStep.COMMAND || step == RollingStep.REBOOT) {
+            requireSpareReplicas(node, NodeActivity.of(host, node), isFirstJob);
+        }
+        NodeActivity activity = Objects.requireNonNull(
+                requireIdleNodes(List.of(node), step.takesNodeDown()).get(node));
+        HaDrain ha = requireSettledHa().orElse(null);
+        if (ha != null
+                && effects().movesServices(node, activity, ha)
+                && (!ha.isMaintenanceRequested(node) || !ha.activeOn(node).isEmpty())) {
             throw new OperationException("node '" + node
                     + "' has or can get HA services again; run 'ha-manager crm-command node-maintenance enable " + node
                     + "'");
         }
+        if (step.takesNodeDown()) {
+            requireNone(activity.tasks().stream()
+                    .map(task -> "node '" + node + "' has just begun the task " + task)
+                    .toList());
+        }
         requireSpareVotes(List.of(node));
+    }
+
+    /** Only the node itself is certain to have the program and the key for its storage. */
+    private void requireSpareReplicas(String node, NodeActivity activity, boolean isUntouched) throws IOException {
+        if (plan.onlyRestarts()
+                || !activity.knowsGuests()
+                || (!activity.asksCeph() && activity.replicas().isEmpty())) {
+            return;
+        }
+        JsonNode answer = node.equals(host.name())
+                ? new ReplicatedStorage(host).answer(plan.reboots())
+                : new PeerApiClient(host)
+                        .ask(
+                                node,
+                                STORAGE_SECONDS,
+                                ReplicatedStorage.PATH,
+                                Map.of("reboots", plan.reboots() ? "1" : "0"));
+        List<String> obstacles = new ArrayList<>(NodeActivity.texts(answer, ReplicatedStorage.CEPH));
+        if (isUntouched && details.check().isEmpty()) {
+            obstacles.addAll(NodeActivity.texts(answer, ReplicatedStorage.DRBD));
+        }
+        requireNone(obstacles.stream()
+                .map(obstacle -> "the storage cannot spare node '" + node + "': " + obstacle)
+                .toList());
     }
 
     /** Requires that all nodes are members, and that the doctor has verified them. */
@@ -165,7 +242,9 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
     }
 
     /** Every node is asked, because the job of an aborted operation may still run, whatever the state file says. */
-    private void requireIdleNodes(List<String> chosen, boolean checksWorkloads) throws IOException {
+    private Map<String, NodeActivity> requireIdleNodes(List<String> chosen, boolean checksWorkloads)
+            throws IOException {
+        Map<String, NodeActivity> activities = new HashMap<>();
         List<String> obstacles = new ArrayList<>();
         for (NodelistEntry node : host.etcPve().requireCluster().nodes()) {
             NodeActivity activity = NodeActivity.of(host, node);
@@ -176,11 +255,15 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
             if (!chosen.contains(node.name())) {
                 continue;
             }
-            // The doctor does not know when a replica has caught up, and the next reboot could take the last good one.
-            if (plan.reboots() && plan.after().isEmpty()) {
-                activity.replicas()
-                        .forEach(kind -> obstacles.add(subject + "holds data of " + kind
-                                + "; pass an --after hook that waits until it is in sync again"));
+            activities.put(node.name(), activity);
+            replicasWithoutHook(activity)
+                    .forEach(kind -> obstacles.add(subject + "holds data of " + kind
+                            + (activity.knowsGuests()
+                                    ? "; pass a --check hook that succeeds only while it is in sync"
+                                    : "; pass an --after hook that waits until it is in sync again")));
+            if (!activity.knowsGuests() && !details.check().isEmpty()) {
+                obstacles.add(
+                        subject + "runs a release without --check; upgrade it first, or use --before and --after");
             }
             if (activity.format() < RollingState.FORMAT) {
                 obstacles.add(subject
@@ -190,6 +273,16 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
             }
         }
         requireNone(obstacles);
+        return activities;
+    }
+
+    /** Nothing else would tell when such a replica has caught up, and the next reboot could take the last good one. */
+    private List<String> replicasWithoutHook(NodeActivity activity) {
+        return plan.reboots() && plan.after().isEmpty() && details.check().isEmpty()
+                ? activity.replicas().stream()
+                        .filter(kind -> !(kind.equals(ReplicatedStorage.CEPH) && activity.asksCeph()))
+                        .toList()
+                : List.of();
     }
 
     private List<String> workloadsInTheWay(NodeActivity activity) throws IOException {
@@ -197,10 +290,8 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
         activity.corosyncUsers()
                 .forEach(user -> obstacles.add(
                         "has " + user + ", which needs corosync; stop it, for example in a --before hook"));
-        if (plan.reboots() && !plan.stopsGuests() && !activity.guests().isEmpty()) {
-            List<String> managed = HaDrain.read(host).map(HaDrain::managed).orElse(List.of());
-            activity.guests().stream()
-                    .filter(guest -> !managed.contains(guest))
+        if (plan.reboots() && !plan.stopsGuests()) {
+            HaDrain.unmanaged(host, activity.guests())
                     .forEach(guest -> obstacles.add(
                             "runs " + guest + ", which HA does not manage; migrate or stop it, or pass --stop-guests"));
         }

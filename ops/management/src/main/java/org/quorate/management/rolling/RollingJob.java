@@ -82,6 +82,16 @@ public final class RollingJob {
         return answer;
     }
 
+    /** Returns when this node began to prepare its first job of the operation, in seconds since the epoch, or 0. */
+    static long firstStartSeconds(ManagedHost host, RollingState state) throws IOException {
+        long first = Long.MAX_VALUE;
+        for (Path file : host.files().filesBelow(JOBS.resolve(state.id()))) {
+            first = Math.min(
+                    first, host.files().status(file).mtime().toInstant().getEpochSecond());
+        }
+        return first == Long.MAX_VALUE ? 0 : first;
+    }
+
     boolean hasStarted() throws IOException {
         return files.exists(directory.resolve("started"));
     }

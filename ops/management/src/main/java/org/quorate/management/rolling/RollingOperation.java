@@ -1,7 +1,9 @@
 package org.quorate.management.rolling;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.management.OperationException;
@@ -12,6 +14,7 @@ import org.quorate.management.host.ClusterWideLock;
 import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.rolling.state.RollingDetails;
 import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.rolling.state.RollingPlan;
 import org.quorate.management.rolling.state.RollingState;
@@ -33,8 +36,14 @@ public final class RollingOperation {
      * A plan that has passed the checks.
      *
      * @param forecasts for each node, what would happen to its HA services
+     * @param remarks sentences about anything else that the operation waits for or changes
      */
-    public record Preview(RollingPlan plan, Map<String, String> forecasts) {}
+    public record Preview(
+            RollingPlan plan,
+            RollingDetails details,
+            Map<String, String> forecasts,
+            List<Interruption> interruptions,
+            List<String> remarks) {}
 
     @FunctionalInterface
     private interface Edit {
@@ -52,7 +61,7 @@ public final class RollingOperation {
     }
 
     /** Chooses the nodes, and throws unless each of them could take its turn now. It changes nothing. */
-    public Preview preview(RollingPlan request, ClusterInspector inspector) throws IOException {
+    public Preview preview(RollingPlan request, RollingDetails details, ClusterInspector inspector) throws IOException {
         EditableCorosyncConf conf = host.etcPve().requireCluster();
         host.etcPve().requireWritable();
         RollingFile.requireNone(host);
@@ -76,8 +85,21 @@ public final class RollingOperation {
             console.warn(advice);
         }
         RollingChecks.requireNoUnfinishedChange(host);
+        boolean inherits = inheritsMaintenance(plan);
+        Map<String, String> forecasts =
+                new RollingChecks(host, inspector, plan, details).forecasts(plan.nodes(), inherits);
+        TurnEffects effects = new TurnEffects(host, plan, details);
+        List<Interruption> interruptions = new ArrayList<>();
+        for (String node : plan.nodes()) {
+            interruptions.addAll(effects.interruptions(
+                    node, inherits && node.equals(plan.nodes().getFirst())));
+        }
         return new Preview(
-                plan, new RollingChecks(host, inspector, plan).forecasts(plan.nodes(), inheritsMaintenance(plan)));
+                plan,
+                details.announcing(interruptions.stream().map(Interruption::sid).toList()),
+                forecasts,
+                interruptions,
+                effects.remarks());
     }
 
     private Optional<String> leftInMaintenance() throws IOException {
@@ -98,9 +120,18 @@ public final class RollingOperation {
             RollingFile.requireNone(host);
             RollingChecks.requireNoUnfinishedChange(host);
             state = RollingState.begin(
-                            host.random().nextLong(), preview.plan, host.time().millis())
+                            host.random().nextLong(),
+                            preview.plan,
+                            preview.details,
+                            host.time().millis())
                     .owningMaintenance(inheritsMaintenance(preview.plan));
-            file.write(state, file.read().map(RollingState::revision).orElse(0L), lock);
+            Optional<RollingState> former = file.read();
+            former.map(ended -> ended.details().turn().noout())
+                    .filter(osds -> !osds.isEmpty())
+                    .ifPresent(osds ->
+                            console.warn("the last operation could not clear Ceph's noout; run 'ceph osd rm-noout "
+                                    + String.join(" ", osds) + "'"));
+            file.begin(state, former.map(RollingState::revision).orElse(0L), lock);
         }
         return announced(state);
     }
@@ -113,6 +144,13 @@ public final class RollingOperation {
 
     public RollingState resume(Resumption resumption) throws IOException {
         return change(state -> {
+            long now = host.time().millis();
+            RollingDetails.Turn turn = state.details().turn();
+            if (resumption == Resumption.SKIP && state.awaitsRecovery()) {
+                // The next node's check asks the storage again.
+                return state.with(new RollingDetails.Turn(List.of(), List.of(), turn.noout()))
+                        .resumed(now);
+            }
             boolean isJobOver = state.status() == Status.JOB_FAILED || state.status() == Status.JOB_LOST;
             if (resumption != Resumption.DEFAULT && !isJobOver) {
                 throw new OperationException(
@@ -122,7 +160,6 @@ public final class RollingOperation {
                 throw new OperationException("the outcome of the step on node '" + state.node()
                         + "' is unknown; check the node, and then pass --retry or --skip");
             }
-            long now = host.time().millis();
             return state.status() == Status.RUNNING
                     ? state
                     : resumption == Resumption.SKIP ? state.advanced(now) : state.resumed(now);
@@ -131,17 +168,20 @@ public final class RollingOperation {
 
     /**
      * Ends the operation. A running job goes on, and the current node stays in maintenance, because it is not verified.
+     * The runners clear {@code noout}, and end a maintenance in which a move fails.
      *
      * @return nothing if the file was unreadable, and has been removed
      */
     public Optional<RollingState> abort() throws IOException {
         String text = host.files().text(RollingFile.PATH);
+        String details = host.files().text(RollingFile.DETAILS);
         try {
-            Optional<RollingState> _ = RollingState.parse(text);
+            Optional<RollingState> _ = RollingState.parse(text, details);
         } catch (OperationException unreadable) {
             try (FileAccess.Lock _ = LocalOperationLock.take(host, console);
                     ClusterWideLock _ = file.lock(console)) {
                 host.files().delete(RollingFile.PATH);
+                host.files().deleteIfExists(RollingFile.DETAILS);
             }
             host.etcPve().sync();
             return Optional.empty();
@@ -157,7 +197,7 @@ public final class RollingOperation {
                     .filter(found -> !found.status().hasEnded())
                     .orElseThrow(() -> new OperationException("no rolling operation is running or paused"));
             next = edit.apply(state);
-            file.write(next, state.revision(), lock);
+            file.write(state, next, state.revision(), lock);
         }
         return announced(next);
     }

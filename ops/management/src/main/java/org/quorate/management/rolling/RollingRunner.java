@@ -1,20 +1,14 @@
 package org.quorate.management.rolling;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.quorate.ha.ServiceIds;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ha.HaDrain;
-import org.quorate.management.ha.HaHost;
-import org.quorate.management.ha.HaOperations;
-import org.quorate.management.ha.HaRequest;
 import org.quorate.management.host.ClusterWideLock;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
@@ -39,12 +33,6 @@ public final class RollingRunner {
     /** The current node knows best why its step is overdue, so the others wait this much longer. */
     private static final Duration GRACE = Duration.ofSeconds(30);
 
-    /** Moved services must keep running for more than a round of their LRM, which would notice an early exit. */
-    private static final Duration SETTLING = Duration.ofSeconds(12);
-
-    /** A service that the master has not begun to move back after three rounds is kept away by a rule. */
-    private static final Duration FAILBACK = Duration.ofSeconds(30);
-
     /** No job is launched later than this after its conditions were checked. */
     private static final Duration MAX_CHECK_AGE = Duration.ofSeconds(20);
 
@@ -52,36 +40,41 @@ public final class RollingRunner {
     private final ClusterInspector inspector;
     private final OperatorConsole log;
     private final RollingFile file;
+    private final StepWatch watch;
+    private final MaintenanceSteps maintenance;
     private RollingState.@Nullable Position timed;
     private long unblockedAtNanos;
-    private long unsettledAtNanos;
     private long seenRevision;
-    private boolean hasRecalledGroups;
 
     public RollingRunner(ManagedHost host, ClusterInspector inspector, OperatorConsole log) {
         this.host = host;
         this.inspector = inspector;
         this.log = log;
         this.file = new RollingFile(host);
+        this.watch = new StepWatch(host.time());
+        this.maintenance = new MaintenanceSteps(host, log, watch);
     }
 
     /** Does what is due. It throws if the state cannot be read or written, and the next call tries again. */
     public void run() throws IOException {
         RollingState state = file.read().orElse(null);
         if (state == null || !host.etcPve().isQuorate()) {
-            unsettledAtNanos = host.time().nanoTime();
+            watch.unsettle();
             return;
         }
         RollingState next = next(state);
         if (!next.equals(state)) {
             try (FileAccess.Lock lock = LocalOperationLock.takeIfFree(host)) {
-                boolean _ = lock != null && replace(state, next);
+                boolean _ = lock != null && replace(state, next, List.of());
             }
         }
     }
 
     private RollingState next(RollingState state) throws IOException {
         boolean isCurrent = noteRevision(state.revision());
+        if (isCurrent && state.status().hasEnded() && mustClearNoout(state)) {
+            return new TurnRecovery(host, state).withoutNoout();
+        }
         if (state.leftInMaintenance().equals(Optional.of(host.name()))
                 && (!isCurrent || hasMaintenanceEnded(state.node()))) {
             // Any later maintenance is the operator's own, which the next operation must not end.
@@ -95,7 +88,12 @@ public final class RollingRunner {
             }
         }
         if (state.status() != Status.RUNNING) {
-            return state;
+            // The maintenance outlasts a pause and an abort, and the master goes on moving services.
+            return isCurrent
+                            && state.step() == RollingStep.DRAIN
+                            && state.node().equals(host.name())
+                    ? maintenance.afterFailedDrain(state).orElse(state)
+                    : state;
         }
         if (!isCurrent) {
             return state.with(
@@ -115,6 +113,16 @@ public final class RollingRunner {
             return state.with(Status.PAUSED, (overdue + '\n' + cause).strip());
         }
         return isOwnTurn ? attempt(state) : state;
+    }
+
+    /** After an abort, Ceph must be free to replace the OSDs of a node that does not come back. */
+    private boolean mustClearNoout(RollingState state) throws IOException {
+        return !state.details().turn().noout().isEmpty()
+                && new CephNode(host).canAsk()
+                && (state.node().equals(host.name())
+                        || (!new CephNode(host).daemons().isEmpty()
+                                && host.ring().notCounted(host.etcPve().requireCluster()).stream()
+                                        .anyMatch(absent -> absent.name().equals(state.node()))));
     }
 
     private boolean hasMaintenanceEnded(String node) throws IOException {
@@ -141,16 +149,15 @@ public final class RollingRunner {
         long now = host.time().nanoTime();
         if (!state.position().equals(timed)) {
             timed = state.position();
-            hasRecalledGroups = false;
             unblockedAtNanos = now;
-            unsettledAtNanos = now;
+            watch.unsettle();
         }
         try {
-            RollingState next = step(state, new RollingChecks(host, inspector, state.plan()));
+            RollingState next = step(state, new RollingChecks(host, inspector, state.plan(), state.details()));
             unblockedAtNanos = now;
             return next;
         } catch (IOException | RuntimeException obstacle) {
-            unsettledAtNanos = host.time().nanoTime();
+            watch.unsettle();
             return state.with(
                     now - unblockedAtNanos > PATIENCE.toNanos() ? Status.PAUSED : Status.RUNNING,
                     OperationException.of(obstacle).text());
@@ -160,10 +167,10 @@ public final class RollingRunner {
     private RollingState step(RollingState state, RollingChecks checks) throws IOException {
         return switch (state.step()) {
             case CHECK -> check(state, checks);
-            case DRAIN -> drain(state, checks);
+            case DRAIN -> maintenance.drain(state, checks);
             case BEFORE, COMMAND, RESTART, REBOOT, AFTER -> runJob(state, checks);
             case VERIFY -> verify(state, checks);
-            case RETURN -> moveBack(state, checks);
+            case RETURN -> maintenance.moveBack(state, checks);
         };
     }
 
@@ -180,100 +187,14 @@ public final class RollingRunner {
     }
 
     private RollingState check(RollingState state, RollingChecks checks) throws IOException {
+        // A node that is away explains more than the failure to query it.
+        checks.requireSpareVotes(List.of(state.node()));
+        Optional<RollingState> held = checks.effects().heldBack(state, watch);
+        if (held.isPresent()) {
+            return held.get();
+        }
         checks.requireTurnPossible(state.node());
         return advanced(state);
-    }
-
-    /** Returns whether nothing has been in the way of this step for the given time. */
-    private boolean isCalmFor(Duration time) {
-        return host.time().nanoTime() - unsettledAtNanos >= time.toNanos();
-    }
-
-    private RollingState drain(RollingState state, RollingChecks checks) throws IOException {
-        HaDrain ha = HaDrain.read(host).orElse(null);
-        String node = state.node();
-        if (ha == null) {
-            return advanced(state);
-        }
-        if (ha.isMaintenanceRequested(node) || ha.hasQueuedCommands()) {
-            if (ha.obstacles().isEmpty() && !ha.activeOn(node).isEmpty()) {
-                List<String> stuck = HaDrain.obstaclesToLeave(host, ha.activeOn(node), node);
-                if (!stuck.isEmpty()) {
-                    return state.with(Status.PAUSED, RollingChecks.lines(stuck));
-                }
-            }
-            List<String> staying = ha.activeOn(node).stream()
-                    .map(sid -> sid + " is still on the node")
-                    .toList();
-            return awaitServices(state, ha, staying, ha.displacedFrom(node).isEmpty() ? Duration.ZERO : SETTLING);
-        }
-        if (!state.position().ownsMaintenance()) {
-            return state.owningMaintenance(true);
-        }
-        // The operation may have been paused since the first step.
-        checks.requireTurnPossible(node);
-        request(state, HaRequest.ENABLE_MAINTENANCE, Map.of("node", node));
-        return state;
-    }
-
-    private RollingState moveBack(RollingState state, RollingChecks checks) throws IOException {
-        HaDrain ha = HaDrain.read(host).orElse(null);
-        String node = state.node();
-        if (ha == null || !state.position().ownsMaintenance()) {
-            return advanced(state);
-        }
-        if (!ha.isMaintenanceRequested(node) || ha.hasQueuedCommands()) {
-            if (!ha.failuresOn(node).isEmpty()) {
-                return state.with(Status.PAUSED, RollingChecks.lines(ha.failuresOn(node)));
-            }
-            if (!hasRecalledGroups
-                    && ha.obstacles().isEmpty()
-                    && !ha.groupsAwayFrom(node).isEmpty()) {
-                return recallGroups(state, ha, checks);
-            }
-            Duration settling = ha.activeOn(node).isEmpty() ? Duration.ZERO : SETTLING;
-            return awaitServices(state, ha, List.of(), ha.displacedFrom(node).isEmpty() ? settling : FAILBACK);
-        }
-        checks.requireStartable(checks.requireVerified(), ha.displacedFrom(node), node);
-        request(state, HaRequest.DISABLE_MAINTENANCE, Map.of("node", node));
-        return state;
-    }
-
-    /** Asks only once, because the master refuses a move that a rule forbids. */
-    private RollingState recallGroups(RollingState state, HaDrain ha, RollingChecks checks) throws IOException {
-        String node = state.node();
-        checks.requireStartable(checks.requireVerified(), ha.displacedFrom(node), node);
-        for (String sid : ha.groupsAwayFrom(node)) {
-            request(
-                    state,
-                    ServiceIds.migratesLive(sid) ? HaRequest.MIGRATE : HaRequest.RELOCATE,
-                    Map.of("sid", sid, "node", node));
-        }
-        hasRecalledGroups = true;
-        return state;
-    }
-
-    private void request(RollingState state, HaRequest request, Map<String, String> parameters) throws IOException {
-        // The checks take seconds, in which the operator may have paused the operation.
-        if (file.read().equals(Optional.of(state))) {
-            JsonNode _ = new HaOperations(HaHost.of(host), log).run(request, parameters);
-        }
-        unsettledAtNanos = host.time().nanoTime();
-    }
-
-    private RollingState awaitServices(RollingState state, HaDrain ha, List<String> staying, Duration calm)
-            throws IOException {
-        if (!ha.failures().isEmpty()) {
-            return state.with(Status.PAUSED, RollingChecks.lines(ha.failures()));
-        }
-        List<String> pending = ha.obstacles().isEmpty() ? staying : ha.obstacles();
-        if (!pending.isEmpty()) {
-            unsettledAtNanos = host.time().nanoTime();
-            return state.with(Status.RUNNING, RollingChecks.lines(pending));
-        }
-        return isCalmFor(calm)
-                ? advanced(state)
-                : state.with(Status.RUNNING, "watching that the services keep running");
     }
 
     private RollingState verify(RollingState state, RollingChecks checks) throws IOException {
@@ -303,8 +224,12 @@ public final class RollingRunner {
             if (isNeedlessRestart(state)) {
                 return advanced(state);
             }
+            Optional<RollingState> unprepared = prepare(state, checks);
+            if (unprepared.isPresent()) {
+                return unprepared.get();
+            }
             // A QDevice that has just connected votes in a whole ring, but would not vote in a smaller one yet.
-            if (state.step().takesNodeDown() && !isCalmFor(checks.handoverDelay())) {
+            if (state.step().takesNodeDown() && !watch.isCalmFor(checks.handoverDelay())) {
                 checks.requireDispensable(state.node(), state.step());
                 return state.with(Status.RUNNING, "waiting for the QDevice's handover delay");
             }
@@ -312,6 +237,21 @@ public final class RollingRunner {
             return state;
         }
         return job.hasSucceeded() ? advanced(state) : failed(state, job);
+    }
+
+    /** Returns the state that has to be stored before the job may begin, if any. */
+    private Optional<RollingState> prepare(RollingState state, RollingChecks checks) throws IOException {
+        TurnRecovery recovery = new TurnRecovery(host, state);
+        if (state.step().takesNodeDown()) {
+            checks.requireSpareVotes(List.of(state.node()));
+            Optional<RollingState> held = checks.effects().heldBack(state, watch);
+            if (held.isPresent()) {
+                return held;
+            }
+        }
+        // The --after hook may wait for HEALTH_OK, which noout prevents, or it may be what starts the OSDs.
+        return Optional.of(state.step() == RollingStep.AFTER ? recovery.withoutNoout() : recovery.recorded())
+                .filter(next -> !next.equals(state));
     }
 
     private static RollingState awaitingJob(RollingState state) {
@@ -343,7 +283,8 @@ public final class RollingRunner {
         checks.requireDispensable(state.node(), state.step());
         long checkedAtNanos = host.time().nanoTime();
         try (FileAccess.Lock lock = LocalOperationLock.takeIfFree(host)) {
-            if (lock != null && replace(state, awaitingJob(state))) {
+            if (lock != null
+                    && replace(state, awaitingJob(state), state.details().turn().noout())) {
                 try {
                     host.etcPve().sync();
                     checks.requireSpareVotes(List.of(state.node()));
@@ -357,7 +298,8 @@ public final class RollingRunner {
                         boolean _ = replace(
                                 written,
                                 written.with(
-                                        Status.PAUSED, OperationException.of(e).text()));
+                                        Status.PAUSED, OperationException.of(e).text()),
+                                List.of());
                     }
                     throw e;
                 }
@@ -365,13 +307,18 @@ public final class RollingRunner {
         }
     }
 
-    /** Writes the next state unless somebody has changed the file, and returns whether it was written. */
-    private boolean replace(RollingState expected, RollingState next) throws IOException {
+    /**
+     * Writes the next state unless somebody has changed the file, and returns whether it was written.
+     *
+     * @param noout the OSDs that get this flag first; the lock keeps it from being set after an abort has cleared it
+     */
+    private boolean replace(RollingState expected, RollingState next, List<String> noout) throws IOException {
         try (ClusterWideLock lock = file.lock(log)) {
             if (!file.read().equals(Optional.of(expected))) {
                 return false;
             }
-            file.write(next, seenRevision, lock);
+            new CephNode(host).setNoout(noout, true);
+            file.write(expected, next, seenRevision, lock);
         }
         if (next.status() != expected.status()) {
             host.logToCluster(next.summary(), log);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.host.BootId;
 import org.quorate.host.Subprocess;
+import org.quorate.management.rolling.state.RollingDetails;
 import org.quorate.management.rolling.state.RollingPlan;
 import org.quorate.management.rolling.state.RollingState;
 
@@ -27,7 +28,10 @@ class RollingJobTest {
                 word,
                 "");
         RollingState state = RollingState.begin(
-                        1, new RollingPlan(List.of("a"), command, false, "", "", false, false, 60), 0)
+                        1,
+                        new RollingPlan(List.of("a"), command, false, "", "", false, false, 60),
+                        RollingDetails.NONE,
+                        0)
                 .advanced(0)
                 .advanced(0);
         Path script = Files.writeString(directory.resolve("script"), RollingJob.script(state));

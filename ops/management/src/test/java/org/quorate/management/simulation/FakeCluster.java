@@ -29,6 +29,11 @@ final class FakeCluster {
     final Set<String> qnetdInvitations = new HashSet<>();
     final QuorumChecker checker = new QuorumChecker(this);
     final FakeInspection inspection = new FakeInspection();
+    final FakeCeph ceph = new FakeCeph(this);
+
+    /** Why Proxmox refuses to move a guest, by service id. */
+    final Map<String, String> refusedMoves = new HashMap<>();
+
     final RandomSource random;
     final TestKeys keys;
     boolean isQnetdUp = true;

@@ -3,15 +3,21 @@ package org.quorate.management.simulation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.store.PveStore;
+import org.quorate.host.ProxmoxTaskLog;
 import org.quorate.management.host.EtcPve;
 
-/** Carries out maintenance commands. A service that has moved runs one round later. */
+/** Carries out maintenance commands. A service that has moved runs one round later. A move that fails is repeated at once, as by Proxmox's master. */
 final class FakeHaMaster {
     private static final Path STATUS = EtcPve.ROOT.resolve(PveStore.MANAGER_STATUS);
     private static final Path COMMANDS = EtcPve.ROOT.resolve("ha/crm_commands");
@@ -28,7 +34,9 @@ final class FakeHaMaster {
                 .filter(node -> node.pmxcfs.isWritable() && node.pmxcfs.isInClusterMode())
                 .toList();
         if (members.isEmpty()
-                || members.getFirst().files.content(FakeHaManager.RESOURCES).isEmpty()) {
+                || (members.getFirst().files.content(FakeHaManager.RESOURCES)
+                                + members.getFirst().files.content(EtcPve.ROOT.resolve(SectionFormat.UNITS.path())))
+                        .isEmpty()) {
             return;
         }
         FakeFiles files = members.getFirst().files;
@@ -43,32 +51,90 @@ final class FakeHaMaster {
                         line.substring(line.indexOf(' ') + 1), line.startsWith("enable")));
         members.forEach(node -> status.nodes.put(
                 node.label, status.isMaintenanceRequested(node.label) ? NodeState.MAINTENANCE : NodeState.ONLINE));
-        status.services.values().forEach(entry -> place(entry, status, returns));
+        Map<String, String> results = new HashMap<>();
         try {
+            for (var service : status.services.entrySet()) {
+                move(
+                        cluster,
+                        service.getKey(),
+                        service.getValue(),
+                        targetOf(service.getValue(), status, returns),
+                        results);
+            }
             files.write(COMMANDS, "");
             files.write(STATUS, ManagerStatusJson.format(status));
             for (FakeNode node : members) {
                 files.write(
                         EtcPve.ROOT.resolve(PveStore.lrmStatusPath(node.label)),
-                        "{\"state\": \"active\", \"timestamp\": " + status.timestamp + '}');
+                        "{\"state\": \"active\", \"timestamp\": " + status.timestamp + ", \"results\": {"
+                                + results.getOrDefault(node.label, "") + "}}");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static void place(ServiceEntry entry, ManagerStatus status, boolean returns) {
+    private static String targetOf(ServiceEntry entry, ManagerStatus status, boolean returns) {
         String from = entry.node;
         if (!status.isOnline(from)) {
             entry.maintenanceNode = from;
-            entry.node = status.nodes.keySet().stream()
+            return status.nodes.keySet().stream()
                     .filter(status::isOnline)
                     .findFirst()
                     .orElse(from);
-        } else if (returns && entry.maintenanceNode != null && status.isOnline(entry.maintenanceNode)) {
-            entry.node = entry.maintenanceNode;
-            entry.maintenanceNode = null;
         }
-        entry.running = entry.node.equals(from);
+        String home = entry.maintenanceNode;
+        if (returns && home != null && status.isOnline(home)) {
+            entry.maintenanceNode = null;
+            return home;
+        }
+        return from;
+    }
+
+    private static void move(
+            FakeCluster cluster, String sid, ServiceEntry entry, String target, Map<String, String> results)
+            throws IOException {
+        FakeNode source = cluster.node(entry.node);
+        String refusal = cluster.refusedMoves.get(sid);
+        entry.running = target.equals(entry.node);
+        if (entry.state.isMove()) {
+            entry.state = ServiceState.STARTED;
+        }
+        if (entry.running) {
+            return;
+        }
+        if (refusal == null) {
+            Path file = EtcPve.ROOT.resolve(PveStore.guestPath(sid, entry.node));
+            FakeFiles files = cluster.node(target).files;
+            if (!ServiceIds.isHostService(sid) && files.exists(file)) {
+                Path moved = EtcPve.ROOT.resolve(PveStore.guestPath(sid, target));
+                files.createParents(moved);
+                files.rename(file, moved);
+            }
+            entry.node = target;
+            return;
+        }
+        entry.state = ServiceState.RELOCATE;
+        results.put(entry.node, "\"uid\": {\"sid\": \"" + sid + "\", \"state\": \"relocate\", \"exit_code\": 1}");
+        // A locked guest is refused before there is a task.
+        if (!refusal.isEmpty()) {
+            failTask(
+                    source,
+                    sid.startsWith("vm") ? "qmigrate" : "vzmigrate",
+                    sid,
+                    "ERROR: " + refusal + "\nTASK ERROR: migration aborted\n");
+        }
+    }
+
+    /** Leaves the log of a task that has begun now. */
+    static void failTask(FakeNode node, String type, String sid, String log) {
+        String upid = "UPID:%s:0000002A:00000007:%08X:%s:%s:root@pam:"
+                .formatted(node.label, node.cluster.now().getEpochSecond(), type, ServiceIds.name(sid));
+        node.put(
+                ProxmoxTaskLog.of(upid)
+                        .orElseThrow()
+                        .file(ProxmoxTaskLog.DIRECTORY)
+                        .toString(),
+                log);
     }
 }

@@ -40,6 +40,11 @@ record FakeProgramRunner(FakeNode node) implements ProgramRunner {
                 if (words.contains("--property=MainPID")) {
                     return exit(0, node.jobs.mainPids.getOrDefault(words.getLast(), 0) + "\n");
                 }
+                if (words.contains("--")) {
+                    return exit(
+                            0,
+                            node.jobs.properties(words.get(2), words.subList(words.indexOf("--") + 1, words.size())));
+                }
                 if (words.contains("is-system-running")) {
                     return exit(0, "running\n");
                 }
@@ -57,7 +62,18 @@ record FakeProgramRunner(FakeNode node) implements ProgramRunner {
             case "pvecm" -> {
                 return words.get(1).equals("apiver") ? exit(0, "1") : api(words, input);
             }
-            case "systemd-run" -> node.jobs.launch(words.getLast());
+            case "systemd-run" -> {
+                if (words.contains("--wait")) {
+                    return exit(node.jobs.check(node.files.content(Path.of(words.getLast()))) ? 0 : 1, "");
+                }
+                node.jobs.launch(words.getLast());
+            }
+            case "timeout" -> {
+                return node.cluster.ceph.run(words.subList(3, words.size()));
+            }
+            case "/usr/sbin/drbdsetup" -> {
+                return exit(0, node.files.content(Path.of(words.getFirst())));
+            }
             case "tail" -> {
                 return exit(0, node.files.content(Path.of(words.getLast())));
             }

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.host.BootId;
 
 /**
@@ -23,6 +24,18 @@ final class FakeRollingJobs {
 
     final Set<String> failing = new HashSet<>();
     final Map<String, Integer> mainPids = new HashMap<>();
+
+    /** The units that systemd stops together with a unit. */
+    final Map<String, String> dependents = new HashMap<>();
+
+    /** The scripts of {@code --check} that succeed. */
+    final Set<String> passingChecks = new HashSet<>();
+
+    boolean isStartingGuests;
+
+    /** What happens when the node goes down for a reboot. */
+    Runnable atShutdown = () -> {};
+
     Duration commandTime = PHASE;
     Duration bootTime = PHASE;
 
@@ -41,6 +54,17 @@ final class FakeRollingJobs {
         running = "";
     }
 
+    boolean check(String script) {
+        return passingChecks.contains(script);
+    }
+
+    /** Answers {@code systemctl show}. */
+    String properties(String option, List<String> units) {
+        return option.equals("--property=Job")
+                ? isStartingGuests ? "117\n" : "\n"
+                : units.stream().map(unit -> dependents.getOrDefault(unit, "")).collect(Collectors.joining("\n"));
+    }
+
     void launch(String script) {
         String directory = script.substring(0, script.lastIndexOf('/'));
         String name = directory.substring(directory.lastIndexOf('/') + 1);
@@ -48,8 +72,8 @@ final class FakeRollingJobs {
                 .as("all nodes are in and idle")
                 .allMatch(each -> each.pmxcfs.isWritable() && !each.jobs.isRunning());
         assertThat(FakeHaMaster.status(node).services.values())
-                .as("all services run elsewhere")
-                .allMatch(entry -> entry.running && !entry.node.equals(node.label));
+                .as("all services run, and only a restart happens under them")
+                .allMatch(entry -> entry.running && (!entry.node.equals(node.label) || name.startsWith("restart")));
         assertThat(node.disk.keySet()).contains(script).doesNotContain(directory + "/started");
         begun.add(name);
         running = directory;
@@ -80,6 +104,8 @@ final class FakeRollingJobs {
 
     private void reboot() {
         Runnable rejoined = node.cluster.checker.onPlannedLeave(node);
+        atShutdown.run();
+        node.cluster.ceph.onShutdown(node, bootTime);
         node.switchOff();
         node.put(FakeHaManager.BOOT_ID, node.files.content(BootId.FILE) + "-rebooted");
         node.cluster.after(bootTime, () -> {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.quorate.management.simulation.OperationScenarios.add;
 import static org.quorate.management.simulation.OperationScenarios.after;
 import static org.quorate.management.simulation.OperationScenarios.withMachine;
-import static org.quorate.management.simulation.RollingScenarios.finish;
 import static org.quorate.management.simulation.RollingScenarios.reboot;
 import static org.quorate.management.simulation.RollingScenarios.resume;
 import static org.quorate.management.simulation.RollingScenarios.run;
@@ -32,61 +31,14 @@ import org.quorate.management.host.EtcPve;
 import org.quorate.management.rolling.NodeActivity;
 import org.quorate.management.rolling.RollingOperation;
 import org.quorate.management.rolling.RollingOperation.Resumption;
+import org.quorate.management.rolling.state.RollingDetails;
 import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.rolling.state.RollingPlan;
-import org.quorate.management.rolling.state.RollingState;
 import org.quorate.management.rolling.state.RollingState.Status;
 import org.quorate.management.rolling.state.RollingStep;
 
 /** Tests what a rolling operation refuses, and where it pauses. {@link FakeRollingJobs} checks its invariants. */
-class RollingOperationTest {
-    private FakeCluster cluster = RollingScenarios.WITH_HA.copy();
-
-    private FakeRollingJobs jobs(String node) {
-        return cluster.node(node).jobs;
-    }
-
-    private RollingState state() {
-        return RollingScenarios.state(cluster).orElseThrow();
-    }
-
-    private ManagerStatus ha() {
-        return FakeHaMaster.status(cluster.node("a"));
-    }
-
-    private void succeeds(boolean result) {
-        assertThat(result).as("%s", cluster.transcript).isTrue();
-        cluster.transcript.clear();
-    }
-
-    private void refused(boolean result, String reason) {
-        assertThat(result).isFalse();
-        assertThat(String.join("\n", cluster.transcript)).contains(reason);
-        cluster.transcript.clear();
-    }
-
-    private void ends(Status status, String reason) {
-        assertThat(finish(cluster)).as("%s", cluster.transcript).isEqualTo(status);
-        assertThat(state().reason()).contains(reason);
-    }
-
-    private void completesAfter(Resumption resumption) {
-        succeeds(resume(cluster, resumption));
-        ends(Status.DONE, "");
-    }
-
-    private void runTo(RollingStep step) {
-        runUntil(cluster, () -> state().step() == step);
-    }
-
-    private void write(String file, String text) {
-        succeeds(OperationScenarios.write("a", file, text).run(cluster));
-    }
-
-    private void abort() {
-        succeeds(cluster.node("c").run((host, console) -> new RollingOperation(host, console).abort()));
-    }
-
+class RollingOperationTest extends RollingTestBase {
     @Test
     void everyNodeTakesEachStepOnceAndTheOperatorsMaintenanceStays() {
         write("ha/crm_commands", "enable-node-maintenance c\n");
@@ -107,10 +59,6 @@ class RollingOperationTest {
         write("ha/resources.cfg", "vm: 500\n\nvm: 501\n" + properties);
         write("ha/rules.cfg", "resource-affinity: pair\n\taffinity positive\n\tresources vm:500,vm:501\n");
         succeeds(start(cluster, rebootWithoutPreflight("a")));
-    }
-
-    private static RollingPlan rebootWithoutPreflight(String node) {
-        return new RollingPlan(List.of(node), List.of(), true, "", "", false, true, 600);
     }
 
     @Test
@@ -198,15 +146,6 @@ class RollingOperationTest {
         ends(Status.DONE, "");
         assertThat(jobs("b").begun).containsExactly("before-0", "command-0", "restart-0", "after-0");
         assertThat(jobs("c").begun).containsExactly("before-0", "command-0", "after-0");
-    }
-
-    @Test
-    void aRebootOfReplicatedStorageNeedsAnAfterHook() {
-        cluster.node("b").put("/proc/net/unix", "0: 2 0 1 1 7 /var/run/ceph/ceph-osd.3.asok\n");
-        cluster.node("c").put("/sys/block/drbd0/size", "8\n");
-        refused(start(cluster, reboot("b")), "'b' holds data of Ceph");
-        refused(start(cluster, reboot("c")), "'c' holds data of DRBD");
-        succeeds(start(cluster, new RollingPlan(List.of(), List.of(), true, "", "wait", false, false, 600)));
     }
 
     @Test
@@ -428,7 +367,8 @@ class RollingOperationTest {
         // This operator had the plan on the screen all the time.
         succeeds(cluster.node("a")
                 .run((host, console) -> new RollingOperation(host, console)
-                        .start(new RollingOperation.Preview(reboot("c"), Map.of()))));
+                        .start(new RollingOperation.Preview(
+                                reboot("c"), RollingDetails.NONE, Map.of(), List.of(), List.of()))));
         ends(Status.PAUSED, "'b' has a shutdown pending, or is running");
     }
 

@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import org.quorate.management.OperationException;
 import org.quorate.management.rolling.RollingOperation;
 import org.quorate.management.rolling.RollingOperation.Resumption;
+import org.quorate.management.rolling.state.RollingDetails;
 import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.rolling.state.RollingPlan;
 import org.quorate.management.rolling.state.RollingState;
@@ -40,6 +41,10 @@ final class RollingScenarios {
         return new RollingPlan(List.of(nodes), List.of(), true, "", "", false, false, 600);
     }
 
+    static RollingPlan restart(String... nodes) {
+        return new RollingPlan(List.of(nodes), List.of(), false, "", "", false, false, 600);
+    }
+
     static RollingPlan run(String... nodes) {
         return new RollingPlan(
                 List.of(nodes), List.of("upgrade"), false, "umount /gfs", "mount /gfs", false, false, 600);
@@ -57,10 +62,18 @@ final class RollingScenarios {
     }
 
     static boolean start(FakeCluster cluster, RollingPlan plan) {
+        return start(cluster, plan, RollingDetails.of("", false));
+    }
+
+    static boolean start(FakeCluster cluster, RollingPlan plan, RollingDetails details) {
         FakeHaMaster.round(cluster);
         return cluster.node("a").run((host, console) -> {
             RollingOperation operation = new RollingOperation(host, console);
-            operation.start(operation.preview(plan, () -> cluster.inspection));
+            RollingOperation.Preview preview = operation.preview(plan, details, () -> cluster.inspection);
+            preview.forecasts().values().forEach(console::print);
+            preview.interruptions().forEach(interruption -> console.print(interruption.text()));
+            preview.remarks().forEach(console::print);
+            operation.start(preview);
         });
     }
 
@@ -72,12 +85,12 @@ final class RollingScenarios {
         return cluster.nodes.stream()
                 .filter(node -> node.pmxcfs.isWritable())
                 .findFirst()
-                .flatMap(node -> parse(node.files.content(RollingFile.PATH)));
+                .flatMap(node -> parse(node.files.content(RollingFile.PATH), node.files.content(RollingFile.DETAILS)));
     }
 
-    static Optional<RollingState> parse(String text) {
+    static Optional<RollingState> parse(String text, String details) {
         try {
-            return RollingState.parse(text);
+            return RollingState.parse(text, details);
         } catch (OperationException e) {
             throw new AssertionError(e);
         }

@@ -16,6 +16,9 @@ public record RollingFile(ManagedHost host) {
 
     public static final Path PATH = EtcPve.ROOT.resolve(NAME);
 
+    /** The file with the {@link RollingDetails}. */
+    public static final Path DETAILS = PATH.resolveSibling("rolling-details.json");
+
     /**
      * Refuses a cluster change during a rolling operation. Nothing is refused without quorum, because the operation
      * can then neither advance nor be aborted, and the change may be the repair.
@@ -31,7 +34,7 @@ public record RollingFile(ManagedHost host) {
     }
 
     public Optional<RollingState> read() throws IOException {
-        return RollingState.parse(host.files().text(PATH));
+        return RollingState.parse(host.files().text(PATH), host.files().text(DETAILS));
     }
 
     /** Takes the lock under which the file is read and then written. The caller must hold the machine's lock. */
@@ -39,9 +42,28 @@ public record RollingFile(ManagedHost host) {
         return ClusterWideLock.take(host, "rolling", console);
     }
 
-    /** Writes the state with a revision above the given one. The time keeps revisions growing if the file is lost. */
-    public void write(RollingState state, long formerRevision, ClusterWideLock lock) throws IOException {
+    /** Writes a new operation. Its details come first, so that no node begins without them. */
+    public void begin(RollingState state, long formerRevision, ClusterWideLock lock) throws IOException {
         lock.renew();
+        host.etcPve().write(DETAILS, state.formatDetails());
+        writeState(state, formerRevision);
+    }
+
+    /**
+     * Writes the state that follows the stored one. Its details come last, so that an interruption is never accepted unless the
+     * operation has paused for it.
+     */
+    public void write(RollingState stored, RollingState next, long formerRevision, ClusterWideLock lock)
+            throws IOException {
+        lock.renew();
+        writeState(next, formerRevision);
+        if (!next.details().equals(stored.details())) {
+            host.etcPve().write(DETAILS, next.formatDetails());
+        }
+    }
+
+    /** The revision is above the given one. The time keeps revisions growing if the file is lost. */
+    private void writeState(RollingState state, long formerRevision) throws IOException {
         host.etcPve()
                 .write(
                         PATH,

@@ -40,7 +40,10 @@ public record RollingPlan(
         if (Set.copyOf(nodes).size() < nodes.size()) {
             throw new IllegalArgumentException("--nodes names a node twice");
         }
-        String text = String.join(" ", command) + before + after;
+        requireStorable(String.join(" ", command) + before + after);
+    }
+
+    static void requireStorable(String text) {
         if (text.length() > MAX_COMMAND_CHARACTERS || !UTF_8.newEncoder().canEncode(text)) {
             throw new IllegalArgumentException("the command and the hooks must be UTF-8 text of at most "
                     + MAX_COMMAND_CHARACTERS + " characters together; put them into a script on every node");
@@ -49,6 +52,11 @@ public record RollingPlan(
 
     public RollingPlan withNodes(List<String> others) {
         return new RollingPlan(others, command, reboots, before, after, stopsGuests, ignoresPreflight, timeoutSeconds);
+    }
+
+    /** Returns whether only the cluster daemons go down, which neither guests nor storage depend on. */
+    public boolean onlyRestarts() {
+        return command.isEmpty() && !reboots;
     }
 
     /** Returns the subcommand: {@code restart}, {@code reboot} or {@code run}. */

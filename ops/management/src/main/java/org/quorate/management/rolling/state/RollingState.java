@@ -18,9 +18,17 @@ import org.quorate.management.OperationException;
  * @param revision grows with every write, also from one operation to the next
  * @param reason what the step waits for, or why the operation is paused; it never quotes the operator's commands
  * @param output the end of a failed job's output
+ * @param details the one component that is stored in another file
  */
 public record RollingState(
-        String id, long revision, RollingPlan plan, Position position, Status status, String reason, String output) {
+        String id,
+        long revision,
+        RollingPlan plan,
+        Position position,
+        Status status,
+        String reason,
+        String output,
+        RollingDetails details) {
     /** The version of the file. Unknown members are ignored, so it changes only if that would be unsafe. */
     public static final int FORMAT = 1;
 
@@ -73,7 +81,7 @@ public record RollingState(
         }
     }
 
-    public static RollingState begin(long id, RollingPlan plan, long nowMs) {
+    public static RollingState begin(long id, RollingPlan plan, RollingDetails details, long nowMs) {
         return new RollingState(
                 HexFormat.of().toHexDigits(id),
                 0,
@@ -81,11 +89,20 @@ public record RollingState(
                 new Position(0, RollingStep.CHECK, 0, nowMs, false),
                 Status.RUNNING,
                 "",
-                "");
+                "",
+                details);
     }
 
-    /** Parses the state file, and throws if it is damaged or has another format. An empty text means no operation. */
+    /** Parses the state file alone, which gives the details {@link RollingDetails#NONE}. */
     public static Optional<RollingState> parse(String text) throws OperationException {
+        return parse(text, "");
+    }
+
+    /**
+     * Parses both files, and throws if one is damaged or has another format. An empty state means no operation. The details of another
+     * operation are ignored, because 1.0.0 leaves them behind when it starts one.
+     */
+    public static Optional<RollingState> parse(String text, String detailsText) throws OperationException {
         if (text.isEmpty()) {
             return Optional.empty();
         }
@@ -94,6 +111,13 @@ public record RollingState(
             if (json.path("format").asInt() != FORMAT) {
                 throw unreadable("has a format that this release does not know");
             }
+            JsonNode details = JSON.readTree(detailsText);
+            ((ObjectNode) json)
+                    .set(
+                            "details",
+                            details.path("id").equals(json.get("id"))
+                                    ? details
+                                    : JSON.valueToTree(RollingDetails.NONE));
             return Optional.of(JSON.treeToValue(json, RollingState.class));
         } catch (JsonProcessingException e) {
             throw unreadable("is damaged (" + e.getOriginalMessage() + ')');
@@ -105,7 +129,14 @@ public record RollingState(
     }
 
     String format(long newRevision) {
-        return JSON.<ObjectNode>valueToTree(this).put("format", FORMAT).put("revision", newRevision) + "\n";
+        return JSON.<ObjectNode>valueToTree(this)
+                        .put("format", FORMAT)
+                        .put("revision", newRevision)
+                        .without("details") + "\n";
+    }
+
+    String formatDetails() {
+        return JSON.<ObjectNode>valueToTree(details).put("id", id) + "\n";
     }
 
     public String node() {
@@ -126,17 +157,32 @@ public record RollingState(
     }
 
     public RollingState with(Status newStatus, String newReason, String newOutput) {
-        return new RollingState(id, revision, plan, position, newStatus, newReason, newOutput);
+        return new RollingState(id, revision, plan, position, newStatus, newReason, newOutput, details);
+    }
+
+    public RollingState with(RollingDetails newDetails) {
+        return new RollingState(id, revision, plan, position, status, reason, output, newDetails);
+    }
+
+    public RollingState with(RollingDetails.Turn turn) {
+        return with(details.with(turn));
     }
 
     public RollingState owningMaintenance(boolean owns) {
         Position next = new Position(position.turn, position.step, position.attempt, position.sinceMs, owns);
-        return new RollingState(id, revision, plan, next, status, reason, output);
+        return new RollingState(id, revision, plan, next, status, reason, output, details);
     }
 
     /** Returns the node that this operation has left in HA maintenance when it was aborted. */
     public Optional<String> leftInMaintenance() {
         return status == Status.ABORTED && position.ownsMaintenance ? Optional.of(node()) : Optional.empty();
+    }
+
+    /** Returns whether the operation is paused because a guest or a daemon of Ceph is not back on the node. */
+    public boolean awaitsRecovery() {
+        return status == Status.PAUSED
+                && step() == RollingStep.RETURN
+                && !details.turn().equals(RollingDetails.Turn.EMPTY);
     }
 
     /** Returns the state in which this step goes on with a new timeout, and repeats a job that has not succeeded. */
@@ -158,6 +204,6 @@ public record RollingState(
     }
 
     private RollingState runningAt(Position next) {
-        return new RollingState(id, revision, plan, next, Status.RUNNING, "", "");
+        return new RollingState(id, revision, plan, next, Status.RUNNING, "", "", details);
     }
 }

@@ -20,4 +20,22 @@ class RollingStateTest {
         assertThatThrownBy(() -> RollingState.parse(text.replace("0000000000000001", "../x")))
                 .hasMessageContaining("is damaged");
     }
+
+    @Test
+    void theDetailsCountOnlyForTheirOwnOperation() throws IOException {
+        String state = Files.readString(Path.of("src/test/resources/rolling/format-1.json"));
+        String details = Files.readString(Path.of("src/test/resources/rolling/details-1.json"));
+
+        RollingState read = RollingState.parse(state, details).orElseThrow();
+
+        assertThat(read.details().turn().noout()).containsExactly("osd.1");
+        assertThat(read.formatDetails()).isEqualTo(details);
+        assertThat(read.format(7)).isEqualTo(state);
+        assertThat(RollingState.parse(state, details.replace("01\"", "02\""))
+                        .orElseThrow()
+                        .details())
+                .isEqualTo(RollingDetails.NONE);
+        assertThatThrownBy(() -> RollingState.parse(state, details.replace("vm:104", "vm:../x")))
+                .hasMessageContaining("is damaged");
+    }
 }

@@ -1,31 +1,30 @@
-package org.quorate.management.api;
+package org.quorate.management.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.ha.store.PveStore;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.PercentEncoding;
-import org.quorate.management.host.EtcPve;
+import org.quorate.management.conf.SectionConfig;
 import org.quorate.management.spi.FileAccess;
 
 /**
  * The configuration file of a guest, or another file of lines {@code KEY: VALUE}. Comments are its description, and each snapshot has a
  * section {@code [NAME]}.
  */
-record GuestConfig(Map<String, String> current, Map<String, Map<String, String>> snapshots) {
+public record GuestConfig(Map<String, String> current, Map<String, Map<String, String>> snapshots) {
     private static final Pattern PROPERTY = Pattern.compile("([a-z][\\w-]*):\\s*(.*?)\\s*");
 
-    static GuestConfig parse(String text) {
+    public static GuestConfig parse(String text) {
         Map<String, String> current = new TreeMap<>();
         Map<String, Map<String, String>> snapshots = new LinkedHashMap<>();
         Map<String, String> section = current;
@@ -57,7 +56,7 @@ record GuestConfig(Map<String, String> current, Map<String, Map<String, String>>
      *
      * @param type {@code qemu} or {@code lxc}
      */
-    static GuestConfig read(FileAccess files, String node, String type, long vmid) throws IOException {
+    public static GuestConfig read(FileAccess files, String node, String type, long vmid) throws IOException {
         Path file = EtcPve.NODES.resolve(node, type.equals("qemu") ? "qemu-server" : type, vmid + ".conf");
         try {
             return parse(new String(files.read(file), UTF_8));
@@ -67,20 +66,24 @@ record GuestConfig(Map<String, String> current, Map<String, Map<String, String>>
     }
 
     /** Returns the name of the guest, or the one that Proxmox VE shows for a guest without a name. */
-    String name(String type, long vmid) {
+    public String name(String type, long vmid) {
         return type.equals("qemu")
                 ? current.getOrDefault("name", "VM " + vmid)
                 : current.getOrDefault("hostname", "CT" + vmid);
     }
 
-    /** Lists the snapshots, and the current state as Proxmox VE does. */
-    List<ObjectNode> snapshotList() {
-        List<ObjectNode> list = new ArrayList<>();
-        snapshots.forEach((name, properties) -> list.add(PropertyJson.of(properties)
-                .retain("description", "parent", "snaptime")
-                .put("name", name)));
-        list.add(
-                PropertyJson.of(current).retain("parent").put("name", "current").put("description", "You are here!"));
-        return list;
+    /**
+     * Reads the file of a guest that is on this node, or returns nothing if it is not.
+     *
+     * @param sid such as {@code vm:100}
+     */
+    public static Optional<GuestConfig> find(FileAccess files, String node, String sid) throws IOException {
+        Path file = EtcPve.ROOT.resolve(PveStore.guestPath(sid, node));
+        return files.exists(file) ? Optional.of(parse(files.text(file))) : Optional.empty();
+    }
+
+    /** Returns whether the node starts the guest at boot, unless HA manages it. */
+    public boolean startsAtBoot() {
+        return SectionConfig.isTrue(current.getOrDefault("onboot", ""));
     }
 }

@@ -1,0 +1,285 @@
+package org.quorate.management.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.management.simulation.RollingScenarios.reboot;
+import static org.quorate.management.simulation.RollingScenarios.restart;
+import static org.quorate.management.simulation.RollingScenarios.runUntil;
+import static org.quorate.management.simulation.RollingScenarios.start;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ManagerStatusJson;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+import org.quorate.ha.store.PveStore;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.rolling.RollingOperation.Resumption;
+import org.quorate.management.rolling.state.RollingDetails;
+import org.quorate.management.rolling.state.RollingPlan;
+import org.quorate.management.rolling.state.RollingState.Status;
+import org.quorate.management.rolling.state.RollingStep;
+
+/** Tests how a rolling operation treats the guests of Proxmox VE, under a master that behaves as Proxmox's does. */
+class RollingGuestsTest extends RollingTestBase {
+    private static final String STORAGES = """
+            dir: local
+            \tpath /var/lib/vz
+            dir: san
+            \tshared 1
+            nfs: nas
+            \tpath /mnt/pve/nas
+            """;
+
+    /** Makes this the only HA service, on a. */
+    private void onlyService(String sid, String config) {
+        ManagerStatus status = ha();
+        status.services.clear();
+        status.services.put(sid, new ServiceEntry(ServiceState.STARTED, "a", "uid"));
+        write(PveStore.MANAGER_STATUS, ManagerStatusJson.format(status));
+        write("ha/rules.cfg", "");
+        write(
+                sid.startsWith("systemd") ? "ha/quorate-resources.cfg" : "ha/resources.cfg",
+                sid.replace(":", ": ") + '\n');
+        write("storage.cfg", STORAGES);
+        write("mapping/pci.cfg", "gpu\n\tlive-migration-capable 1\n\tmap node=a\n\nnic\n\tmap node=a\n");
+        if (!config.isEmpty()) {
+            write(PveStore.guestPath(sid, "a"), config.replace('|', '\n') + '\n');
+        }
+    }
+
+    private void runOutsideHa(String node, int id, String config) {
+        write(PveStore.guestPath("vm:" + id, node), config);
+        startQemu(node, id);
+    }
+
+    private void startQemu(String node, int id) {
+        cluster.node(node).put("/run/qemu-server/" + id + ".pid", id + "\n");
+        cluster.node(node).put("/proc/" + id + "/cmdline", "kvm\0-pidfile\0/var/run/qemu-server/" + id + ".pid\0");
+    }
+
+    private void stopQemu(String node, int id) {
+        cluster.node(node).put("/proc/" + id + "/cmdline", "");
+    }
+
+    private void beginTask(String node, String type, String id) {
+        cluster.node(node)
+                .put(
+                        "/var/log/pve/tasks/active",
+                        "UPID:%s:0000002A:00000007:6B3A5C7E:%s:%s:root@pam: 0\n".formatted(node, type, id));
+        cluster.node(node).put("/proc/42/stat", "42 (task UPID) S" + " 0".repeat(18) + " 7 0\n");
+    }
+
+    /** Another process gets the task's id. */
+    private void endTask(String node) {
+        cluster.node(node).put("/proc/42/stat", "42 (sh) S" + " 0".repeat(18) + " 8 0\n");
+    }
+
+    private static RollingPlan rebootStoppingGuests(String... nodes) {
+        return new RollingPlan(List.of(nodes), List.of(), true, "", "", true, true, 600);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            ct:201; rootfs: nas:201/a.raw|mp0: /mnt/nas/media,mp=/media; mp0 (/mnt/nas/media,mp=/media) is a bind or device
+            ct:201; mp3: mp=/d,volume=/dev/sdb,shared=0; mp3 (mp=/d,volume=/dev/sdb,shared=0) is a bind or device
+            ct:201; lock: mounted; run 'pct unlock 201'
+            vm:104; ide2: local:iso/tools.iso,media=cdrom; ide2 (local:iso/tools.iso,media=cdrom) has an ISO
+            vm:104; ide2: cdrom,media=cdrom; is a device or file of the host
+            vm:104; scsi1: /dev/disk/by-id/x,size=1G; is a device or file of the host
+            vm:104; usb0: mapping=stick; usb0 (mapping=stick) rules out
+            vm:104; hostpci0: mapping=nic; rules out
+            vm:104; hostpci0: 0000:01:00; rules out
+            vm:104; serial0: /dev/ttyS0; rules out
+            vm:104; virtiofs0: share; rules out
+            vm:104; amd-sev: std; rules out
+            vm:104; lock: migrate; it has the lock 'migrate', and no task runs
+            """)
+    void aGuestThatCannotMigrateIsRefusedBeforeAnythingMoves(String sid, String config, String reason) {
+        onlyService(sid, config);
+        refused(start(cluster, rebootWithoutPreflight("a")), reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            ct:201; rootfs: nas:201/a.raw|mp0: /mnt/nas/media,mp=/media,shared=1|dev0: /dev/net/tun
+            vm:104; ide0: none,media=cdrom|ide1: local:104/vm-104-cloudinit.qcow2,media=cdrom|ide2: nas:iso/a.iso,media=cdrom
+            vm:104; ide2: san:iso/a.iso,media=cdrom|usb0: host=spice|usb1: spice,usb3=1|serial0: socket|hostpci0: mapping=gpu
+            vm:104; name: web|[old]|lock: snapshot|ide2: local:iso/tools.iso,media=cdrom
+            """)
+    void aGuestThatCanMigrateIsMoved(String sid, String config) {
+        onlyService(sid, config);
+        succeeds(start(cluster, rebootWithoutPreflight("a")));
+        ends(Status.DONE, "");
+    }
+
+    @Test
+    void aReplicationThatIsBeingRemovedIsRefused() {
+        write("replication.cfg", "local: 5000-0\n\tremove_job full\n\nlocal: 500-1\n\tremove_job full\n");
+        refused(start(cluster, reboot("a")), "its replication job 500-1 is marked for removal");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no tunnel", ""})
+    void theFirstFailedMovePausesAndLetsTheGuestRunWhereItIs(String cause) {
+        onlyService("ct:201", "cores: 1");
+        cluster.refusedMoves.put("ct:201", cause);
+        succeeds(start(cluster, rebootWithoutPreflight("a")));
+        ends(
+                Status.PAUSED,
+                "ct:201 has failed to move from node 'a': "
+                        + (cause.isEmpty() ? "the journal" : "no tunnel (task UPID:a:"));
+        FakeHaMaster.round(cluster);
+        assertThat(ha().isMaintenanceRequested("a")).isFalse();
+        assertThat(ha().services.get("ct:201").running).isTrue();
+        assertThat(jobs("a").begun).isEmpty();
+
+        cluster.refusedMoves.clear();
+        completesAfter(Resumption.DEFAULT);
+    }
+
+    @Test
+    void aMoveThatFailsAfterAnAbortEndsTheMaintenance() {
+        onlyService("ct:201", "cores: 1");
+        cluster.refusedMoves.put("ct:201", "no tunnel");
+        succeeds(start(cluster, rebootWithoutPreflight("a")));
+        runUntil(
+                cluster,
+                () -> !cluster.node("a")
+                        .files
+                        .content(EtcPve.ROOT.resolve("ha/crm_commands"))
+                        .isEmpty());
+        abort();
+        runUntil(cluster, () -> !state().reason().isEmpty());
+        FakeHaMaster.round(cluster);
+        assertThat(state().status()).isEqualTo(Status.ABORTED);
+        assertThat(state().leftInMaintenance()).isEmpty();
+        assertThat(ha().services.get("ct:201").running).isTrue();
+    }
+
+    @Test
+    void aFailedMoveBackGivesTheCauseFromTheOtherNode() {
+        succeeds(start(cluster, reboot("a")));
+        runTo(RollingStep.REBOOT);
+        cluster.refusedMoves.put("vm:500", "no memory");
+        ends(Status.PAUSED, "vm:500 has failed to move from node 'b': no memory");
+    }
+
+    @Test
+    void aGuestThatCanNoLongerMigrateIsNotMovedBack() {
+        succeeds(start(cluster, reboot("a")));
+        runTo(RollingStep.REBOOT);
+        write(PveStore.guestPath("vm:500", "b"), "ide2: local:iso/a.iso,media=cdrom\n");
+        ends(Status.PAUSED, "vm:500 cannot migrate from node 'b'");
+        assertThat(ha().isMaintenanceRequested("a")).isTrue();
+    }
+
+    @Test
+    void aBackupIsAwaitedBeforeTheDrainAndBeforeTheReturn() {
+        beginTask("a", "vzdump", "");
+        write(PveStore.guestPath("vm:500", "a"), "lock: backup\n");
+        assertThat(start(cluster, reboot("a"))).isTrue();
+        assertThat(cluster.transcript).contains("a: a first waits for its tasks: vzdump.");
+        waitsFor("the task vzdump on node 'a'");
+        assertThat(ha().isMaintenanceRequested("a")).isFalse();
+        write(PveStore.guestPath("vm:500", "a"), "cores: 1\n");
+        endTask("a");
+
+        runTo(RollingStep.REBOOT);
+        beginTask("b", "vzdump", "500");
+        runTo(RollingStep.RETURN);
+        waitsFor("the task vzdump 500 on node 'b'");
+        endTask("b");
+        ends(Status.DONE, "");
+    }
+
+    @Test
+    void aRestartWaitsForAMigrationAnywhereButNotForAConsole() {
+        beginTask("b", "vncshell", "");
+        beginTask("c", "qmigrate", "100");
+        succeeds(start(cluster, restart("b")));
+        waitsFor("the task qmigrate 100 on node 'c'");
+        endTask("c");
+        ends(Status.DONE, "");
+    }
+
+    @Test
+    void thePlanListsEveryInterruption() {
+        onlyService("ct:201", "cores: 1");
+        runOutsideHa("b", 105, "onboot: 1\n");
+        runOutsideHa("b", 106, "cores: 1\n");
+        assertThat(start(cluster, rebootStoppingGuests())).isTrue();
+        assertThat(cluster.transcript)
+                .contains(
+                        "a: ct:201 is stopped and started to leave a, and again to return",
+                        "a: vm:105 is shut down by the reboot of b, and starts again",
+                        "a: vm:106 is shut down by the reboot of b, and stays off, because it lacks onboot");
+        jobs("b").atShutdown = () -> stopQemu("b", 106);
+        ends(Status.DONE, "");
+    }
+
+    @Test
+    void anInterruptionThatThePlanDidNotListNeedsAResume() {
+        succeeds(start(cluster, rebootStoppingGuests("b", "c")));
+        runOutsideHa("c", 107, "onboot: 1\n");
+        ends(Status.PAUSED, "vm:107 is shut down by the reboot of c");
+        assertThat(jobs("c").begun).isEmpty();
+        completesAfter(Resumption.DEFAULT);
+    }
+
+    @Test
+    void aTurnEndsOnlyWhenTheGuestsOutsideHaRunAgain() {
+        runOutsideHa("c", 104, "onboot: 1\n");
+        runOutsideHa("c", 106, "onboot: 1\n");
+        jobs("c").atShutdown = () -> {
+            List.of(104, 106).forEach(id -> stopQemu("c", id));
+            jobs("c").isStartingGuests = true;
+        };
+        succeeds(start(cluster, rebootStoppingGuests("c", "b")));
+        runTo(RollingStep.RETURN);
+        waitsFor("pve-guests.service is still starting");
+
+        startQemu("c", 106);
+        FakeHaMaster.failTask(cluster.node("c"), "qmstart", "vm:104", "TASK ERROR: the ISO does not exist\n");
+        jobs("c").isStartingGuests = false;
+        ends(Status.PAUSED, "vm:104 ran on node 'c' before its turn, and does not run now: the ISO does not exist");
+        assertThat(state().reason()).doesNotContain("vm:106");
+        assertThat(jobs("b").begun).isEmpty();
+        completesAfter(Resumption.SKIP);
+    }
+
+    @Test
+    void aRestartMovesNoGuestNotEvenOneThatCannotMigrate() {
+        onlyService("ct:201", "mp0: /mnt/nas/media,mp=/media");
+        cluster.refusedMoves.put("ct:201", "it must not even be tried");
+        assertThat(start(cluster, restart())).isTrue();
+        assertThat(cluster.transcript)
+                .contains("a: ct:201 keeps running on the node")
+                .noneMatch(line -> line.contains("is stopped"));
+        ends(Status.DONE, "");
+        assertThat(jobs("a").begun).containsExactly("restart-0");
+        assertThat(ha().maintenanceRequests).isEmpty();
+    }
+
+    @Test
+    void aRestartDrainsOnRequestAndForHooks() {
+        onlyService("ct:201", "mp0: /mnt/nas/media,mp=/media");
+        RollingPlan plain = new RollingPlan(List.of("a"), List.of(), false, "", "", false, true, 600);
+        refused(start(cluster, plain, RollingDetails.of("", true)), "ct:201 cannot migrate");
+        refused(
+                start(cluster, new RollingPlan(List.of("a"), List.of(), false, "x", "", false, true, 600)),
+                "ct:201 cannot migrate");
+    }
+
+    @Test
+    void aRestartDrainsAUnitThatWouldStopWithTheDaemons() {
+        write("ha/resources.cfg", "");
+        onlyService("systemd:a\\x2db.service", "");
+        jobs("a").dependents.put("pve-cluster", "helper.service corosync-qdevice.service");
+        jobs("a").dependents.put("helper.service", "\"a\\\\x2db.service\"");
+        refused(start(cluster, restart("a")), "can take systemd:a\\x2db.service from node 'a'");
+    }
+}
