@@ -84,6 +84,7 @@ provide_images() {
     ! tests_use '"trixie"' || make_cached make-image trixie || return
     ! tests_use 'MachinePool\.serviceImage' || make_cached make-service-image || return
     ! tests_use 'MachinePool\.workloadImage' || make_cached make-workload-image || return
+    ! tests_use 'MachinePool\.cephImage' || make_cached make-ceph-image || return
     ! tests_use sh/make-mail-image || make_cached make-mail-image || return
     ! tests_use sh/make-guest-kernel || make_cached make-guest-kernel || return
     sed -n 's/.* OLD_RELEASE = "\(.*\)";/\1/p' /dev/null "${test_sources[@]}" | while read -r commit; do

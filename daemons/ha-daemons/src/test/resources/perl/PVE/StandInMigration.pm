@@ -1,4 +1,4 @@
-# The migration of a guest. Only a stopped guest can move, because the stand-in starts nothing on the target.
+# The migration of a guest. A running VM can move only between test machines.
 # While ROOT/run/hold-migration exists, the task waits with its lock set. A tag in the guest's file makes the task fail:
 #   unclean               after the guest has moved
 #   cut-while-preparing   the quorum is lost: the VM runs on, and keeps its lock
@@ -9,6 +9,7 @@ use strict;
 use warnings;
 use POSIX qw(strftime);
 use PVE::StandIn;
+use PVE::StandInLiveMigration;
 use PVE::QemuServer::Monitor;
 
 sub report { print strftime('%F %T ', localtime), @_ }
@@ -68,6 +69,9 @@ sub migrate {
         rename($here, $there) or die "failed to move config to node '$target': $!\n";
         PVE::StandIn::kill_guest($id);
         fail("failed to clear migrate lock: ssh exited with 255\n");
+    }
+    if (!$PVE::StandIn::ROOT && PVE::StandIn::pid_of($id)) {
+        return eval { PVE::StandInLiveMigration::migrate($id, $target); 1 } || fail("online migrate failure - $@");
     }
     # The task tries only once to remove its lock.
     eval { PVE::StandIn::set_lock($type, $id); 1 } or fail("failed to clear migrate lock: $@");

@@ -83,6 +83,11 @@ final class MachinePool implements AutoCloseable {
         return Path.of(script("src/main/sh/make-workload-image").strip());
     }
 
+    /** Returns an image that has Ceph, and QEMU with its RBD client. */
+    static Path cephImage() {
+        return Path.of(script("src/main/sh/make-ceph-image").strip());
+    }
+
     /**
      * Returns the Debian package, which is built once from the jars of this build. {@code -Dinterop.package} names
      * another package.

@@ -10,17 +10,31 @@ import java.nio.file.Path;
 final class CountingGuest {
     private static final int SHUTDOWNS_OFFSET = 513;
 
+    /** The arguments with which QEMU records the guest's reports. */
+    static final String REPORTING =
+            "-chardev file,id=report,append=on,path=/srv/shared/guest.acknowledged -device isa-debugcon,chardev=report";
+
     private final SharedDisk disk;
-    private final Path reports;
+    private final MachinePool pool;
 
     CountingGuest(MachinePool pool) throws IOException {
+        this.pool = pool;
+        disk = SharedDisk.attach(pool, "guest", Files.readAllBytes(assemble(pool)));
+    }
+
+    /** Returns the guest's boot sector, which the machines find in {@code /media}. */
+    static Path assemble(MachinePool pool) {
         Path sector = pool.media().resolve("counting-guest");
         ExternalCommand.of("as", "-o", sector.toString(), "src/test/resources/ha/workloads/counting-guest.s")
                 .output();
         ExternalCommand.of("objcopy", "-O", "binary", "-j", ".text", sector.toString())
                 .output();
-        disk = SharedDisk.attach(pool, "guest", Files.readAllBytes(sector));
-        reports = pool.shared().resolve("guest.acknowledged");
+        return sector;
+    }
+
+    /** Returns the file that grows by a byte for each acknowledged write. */
+    static Path reports(MachinePool pool) {
+        return pool.shared().resolve("guest.acknowledged");
     }
 
     /** Returns how often the guest has obeyed its power button. */
@@ -28,9 +42,13 @@ final class CountingGuest {
         return disk.byteAt(SHUTDOWNS_OFFSET);
     }
 
-    /** A lost write or a second copy repeats a number. A guest that is killed between a write and its report skips one. */
     void assertNoWriteIsLost() throws IOException {
-        byte[] counts = Files.readAllBytes(reports);
+        assertNoWriteIsLost(pool);
+    }
+
+    /** A lost write or a second copy repeats a number. A guest that is killed between a write and its report skips one. */
+    static void assertNoWriteIsLost(MachinePool pool) throws IOException {
+        byte[] counts = Files.readAllBytes(reports(pool));
         assertThat(counts).isNotEmpty();
         for (int i = 1; i < counts.length; i++) {
             assertThat((counts[i] - counts[i - 1]) & 0xff)

@@ -20,8 +20,8 @@ class HaContainedWorkloadsTest extends HaWorkloadTestBase {
     private static final String WEB_ADDRESS = "10.77.0.100";
     private static final String DATABASE_ADDRESS = "10.77.0.101";
     private static final String QEMU_ARGUMENTS =
-            "-m 16 -drive file=/dev/shared-guest,format=raw,if=virtio,aio=io_uring,cache=none,file.locking=off"
-                    + " -chardev file,id=report,append=on,path=/srv/shared/guest.acknowledged -device isa-debugcon,chardev=report";
+            "-m 16 -drive file=/dev/shared-guest,format=raw,if=virtio,aio=io_uring,cache=none,file.locking=off" + ' '
+                    + CountingGuest.REPORTING;
 
     @Override
     Map<String, Pattern> programs() {

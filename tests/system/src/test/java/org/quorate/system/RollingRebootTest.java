@@ -6,7 +6,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Reboots three machines with {@code quorate rolling}, under a client of PostgreSQL behind a floating address. */
 @Tag("soak")
-class RollingRebootTest extends HaLeaseTestBase {
+class RollingRebootTest extends RollingMachinesTestBase {
     private static final String ADDRESS = "10.77.0.101";
     private static final List<String> SERVICES =
             List.of("ocf:data", "systemd:postgresql@15-main.service", "ip:" + ADDRESS);
@@ -103,15 +102,8 @@ class RollingRebootTest extends HaLeaseTestBase {
         awaitHa("a new row", () -> rows.toFile().length() > length);
     }
 
-    /** A container ends when it reboots, so the test plays its firmware. */
     private void awaitReboot(BootedMachine node) throws IOException {
-        Deadline.slowlyPolled(Duration.ofMinutes(2))
-                .await(
-                        node + " to reboot",
-                        () -> running().size() < 3,
-                        () -> node.run("quorate rolling status; quorate doctor").stdout());
-        assertThat(running()).hasSize(2).doesNotContain(node);
-        assertThat(node.wasReset()).isFalse();
+        awaitShutdown(node);
         diagnoses.add(running().getFirst().run("quorate doctor").stdout());
         node.bootAgain();
     }

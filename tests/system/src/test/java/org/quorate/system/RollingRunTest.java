@@ -41,9 +41,9 @@ class RollingRunTest extends HaLeaseTestBase {
     @Test
     @MachineTestStep(from = "fiveServices", to = "fiveServices")
     @Order(2)
-    void aRestartOfTheMasterReplacesItsDaemons() {
+    void aRestartOfTheMasterReplacesItsDaemonsUnderItsServices() {
         BootedMachine node = master();
-        int expectedRuns = runsAfterTurnsOf(node);
+        int expectedRuns = log.runs().size();
         String pids = mainPid("corosync pve-cluster quorate-api quorate-ha") + " | grep .";
         List<String> before = node.output(pids).lines().toList();
         note(node.output("quorate rolling restart --yes --nodes " + node + " 2>&1"));
