@@ -16,6 +16,7 @@ import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.placement.CompiledRules;
+import org.quorate.ha.status.FailedMove;
 import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.ManagerStatus;
@@ -115,6 +116,18 @@ public final class HaDrain {
                                 && nodeOf(result.sid()).equals(node))
                         .forEach(result -> sources.put(result.sid(), node)));
         return sources;
+    }
+
+    /** Returns the cause of each move that Quorate's master has recorded as failed after this time, in ms since the epoch. */
+    public Map<String, String> recordedFailures(long sinceMs) {
+        Map<String, String> causes = new TreeMap<>();
+        status.services.forEach((sid, entry) -> {
+            FailedMove move = entry.failedMove;
+            if (move != null && move.atSeconds() * 1000 > sinceMs) {
+                causes.put(sid, move.cause());
+            }
+        });
+        return causes;
     }
 
     private List<String> managed() {

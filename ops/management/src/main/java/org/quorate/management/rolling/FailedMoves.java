@@ -31,7 +31,9 @@ public record FailedMoves(ManagedHost host) {
     /** Returns a sentence for each service that has failed to move since this time, in ms since the epoch. */
     List<String> since(long sinceMs, HaDrain ha) throws IOException {
         Map<String, String> sources = new TreeMap<>(ha.failedMoves());
-        // A manager reports a failure only for a round or two, but a task's log stays.
+        // An LRM reports a failure only for a round or two, but the master's record and a task's log stay.
+        Map<String, String> recorded = ha.recordedFailures(sinceMs);
+        recorded.keySet().forEach(sid -> sources.put(sid, ha.nodeOf(sid)));
         long seconds = Math.max(0, host.time().millis() / 1000 - sinceMs / 1000);
         JsonNode own = answer(seconds);
         for (String sid : ha.activeOn(host.name())) {
@@ -44,6 +46,7 @@ public record FailedMoves(ManagedHost host) {
             String sid = move.getKey();
             String source = move.getValue();
             String cause = source.equals(host.name()) ? own.path(sid).asText() : causeOn(source, sid, seconds);
+            cause = cause.isEmpty() ? recorded.getOrDefault(sid, "") : cause;
             sentences.add(sid + " has failed to move from node '" + source + "': "
                     + (cause.isEmpty() ? "the journal of that node's HA manager has the cause" : cause));
         }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.status.GuestReport;
 import org.quorate.management.conf.SectionConfig;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.GuestConfig;
@@ -58,7 +59,7 @@ final class MigrationCheck {
         String lock = config.current().get("lock");
         if (lock != null && !hasTasks) {
             reasons.add("it has the lock '" + lock + "', and no task runs on its node; if the lock is stale, run '"
-                    + (isVm ? "qm" : "pct") + " unlock " + id + "' there");
+                    + GuestReport.unlockCommand(sid) + "' there");
         }
         replications.stream()
                 .filter(job ->

@@ -6,11 +6,13 @@ import static org.quorate.management.simulation.RollingScenarios.restart;
 import static org.quorate.management.simulation.RollingScenarios.runUntil;
 import static org.quorate.management.simulation.RollingScenarios.start;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.ha.status.FailedMove;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.ServiceEntry;
@@ -139,6 +141,24 @@ class RollingGuestsTest extends RollingTestBase {
 
         cluster.refusedMoves.clear();
         completesAfter(Resumption.DEFAULT);
+    }
+
+    @Test
+    void aFailureThatOnlyQuoratesMasterRemembersPausesToo() {
+        succeeds(start(cluster, reboot("a")));
+        runUntil(
+                cluster,
+                () -> !cluster.node("a")
+                        .files
+                        .content(EtcPve.ROOT.resolve("ha/crm_commands"))
+                        .isEmpty());
+        ManagerStatus status = ha();
+        status.services.get("vm:500").failedMove =
+                new FailedMove("b", cluster.now().getEpochSecond() + 1, 1, "VM is locked");
+        write(PveStore.MANAGER_STATUS, ManagerStatusJson.format(status));
+        cluster.advance(Duration.ofSeconds(5));
+        assertThat(state().status()).isEqualTo(Status.PAUSED);
+        assertThat(state().reason()).contains("vm:500 has failed to move from node 'a': VM is locked");
     }
 
     @Test
