@@ -125,7 +125,7 @@ public final class RollingCommand {
         @Option(
                 names = "--skip",
                 description =
-                        "Go on without the failed or interrupted step, which you have completed by hand, or without a guest or OSD that is not back.")
+                        "Go on without the failed or interrupted step, which you have completed by hand, or without a guest that is not back.")
         private boolean skips;
 
         @Option(names = "--no-wait", description = NO_WAIT)

@@ -96,8 +96,8 @@ public final class RollingFormatter {
             case RUNNING, DONE -> "";
             case PAUSED ->
                 "To go on: quorate rolling resume"
-                        + (state.awaitsRecovery()
-                                ? "\nTo go on without what is not back: quorate rolling resume --skip"
+                        + (state.awaitsGuests()
+                                ? "\nTo go on without the guests that are not back: quorate rolling resume --skip"
                                 : "")
                         + "\nTo give up: quorate rolling abort";
             case JOB_FAILED -> "To repeat the step: quorate rolling resume" + others;

@@ -62,6 +62,12 @@ abstract class RollingStartCommand extends RollingCommand.Subcommand {
             description = "Move HA services even if 'ha-manager preflight' doubts that they can start.")
     private boolean ignoresPreflight;
 
+    @Option(
+            names = "--allow-degraded",
+            description =
+                    "Neither require nor await that Ceph's data has all its copies. A reboot still needs Ceph's ok-to-stop.")
+    private boolean allowsDegraded;
+
     @Option(names = "--dry-run", description = "Only run the checks and show the plan.")
     private boolean isDryRun;
 
@@ -75,7 +81,7 @@ abstract class RollingStartCommand extends RollingCommand.Subcommand {
         RollingPlan request;
         RollingDetails details;
         try {
-            details = RollingDetails.of(check, drains());
+            details = RollingDetails.of(check, drains(), allowsDegraded);
             request = new RollingPlan(
                     chosenNodes(), command, reboots, before, after, stopsGuests, ignoresPreflight, timeoutSeconds);
         } catch (IllegalArgumentException e) {

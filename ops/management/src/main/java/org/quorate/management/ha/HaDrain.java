@@ -106,16 +106,34 @@ public final class HaDrain {
 
     /** Returns the node of each service that its LRM reports as not moved. The report ends a round or two after the failure. */
     public Map<String, String> failedMoves() {
-        Map<String, String> sources = new TreeMap<>();
-        snapshot.lrms()
-                .forEach((node, lrm) -> lrm.results().values().stream()
-                        .filter(result -> result.exitCode() != JobResult.SUCCESS
-                                && Stream.of(ServiceState.MIGRATE, ServiceState.RELOCATE)
-                                        .anyMatch(move -> move.word().equals(result.state()))
-                                && activeOn(node).contains(result.sid())
-                                && nodeOf(result.sid()).equals(node))
-                        .forEach(result -> sources.put(result.sid(), node)));
-        return sources;
+        return services(entry -> entry.state.isActive()).stream()
+                .filter(sid -> !failedInstructions(sid).isEmpty())
+                .collect(Collectors.toMap(sid -> sid, this::nodeOf));
+    }
+
+    private List<String> failedInstructions(String sid) {
+        return snapshot.lrm(nodeOf(sid)).results().entrySet().stream()
+                .filter(result -> result.getValue().sid().equals(sid)
+                        && result.getValue().exitCode() != JobResult.SUCCESS
+                        && Stream.of(ServiceState.MIGRATE, ServiceState.RELOCATE)
+                                .anyMatch(move ->
+                                        move.word().equals(result.getValue().state())))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns the services that are on their way to the node. */
+    public List<String> arrivingAt(String node) {
+        return services(entry -> entry.state.isMove() && node.equals(entry.target));
+    }
+
+    /** Returns the containers that are ordered to this node again right after a failure, so that they have not run in between. */
+    public List<String> strandedOnWayTo(String node) {
+        return arrivingAt(node).stream()
+                .filter(sid -> FailedMove.interrupts(sid)
+                        && failedInstructions(sid).stream()
+                                .anyMatch(uid -> !uid.equals(snapshot.entry(sid).orElseThrow().uid)))
+                .toList();
     }
 
     /** Returns the cause of each move that Quorate's master has recorded as failed after this time, in ms since the epoch. */

@@ -31,6 +31,14 @@ record CephNode(ManagedHost host) {
     /** A placement group in one of these states lacks a copy, or its report is not current. Misplaced data has all its copies. */
     private static final Pattern UNSAFE = Pattern.compile("degraded|undersized|recover|peering|stale");
 
+    /**
+     * What keeps Ceph from being healthy.
+     *
+     * @param absent the daemons of this node that are not back, and a missing manager
+     * @param degraded what else keeps data from having all its copies
+     */
+    record Health(List<String> absent, List<String> degraded) {}
+
     /** Returns the OSDs, monitors and metadata servers that run here. */
     List<String> daemons() throws IOException {
         return ADMIN_SOCKET
@@ -48,27 +56,17 @@ record CephNode(ManagedHost host) {
         return files.exists(PROGRAM) && (files.exists(ADMIN_KEYS.getFirst()) || files.exists(ADMIN_KEYS.getLast()));
     }
 
-    /**
-     * Returns why the node's turn must not begin.
-     *
-     * @param stops whether its daemons will stop for certain
-     */
-    List<String> obstacles(boolean stops) throws IOException {
-        List<String> daemons = daemons();
-        if (daemons.isEmpty() || !canAsk()) {
-            return List.of();
+    /** Returns why these daemons must not stop together. */
+    List<String> refusalsToStop(List<String> daemons) throws IOException {
+        List<String> refusals = new ArrayList<>();
+        for (String type : List.of("osd", "mon")) {
+            refusalToStop(type, ids(daemons, type)).ifPresent(refusals::add);
         }
-        JsonNode status = query("status");
-        List<String> obstacles = new ArrayList<>(unrecovered(status, daemons));
-        if (stops && obstacles.isEmpty()) {
-            for (String type : List.of("osd", "mon")) {
-                refusalToStop(type, ids(daemons, type)).ifPresent(obstacles::add);
-            }
-            if (isOnlyMetadataServer(status.path("fsmap"), ids(daemons, "mds"))) {
-                obstacles.add("Ceph has no standby on another node for the metadata server, so CephFS would stall");
-            }
+        List<String> servers = ids(daemons, "mds");
+        if (!servers.isEmpty() && isOnlyMetadataServer(query("status").path("fsmap"), servers)) {
+            refusals.add("Ceph has no standby on another node for the metadata server, so CephFS would stall");
         }
-        return obstacles;
+        return refusals;
     }
 
     private Optional<String> refusalToStop(String type, List<String> ids) throws IOException {
@@ -100,32 +98,35 @@ record CephNode(ManagedHost host) {
         return server.path("status").asText().equals("up:standby-replay");
     }
 
-    /** Returns what is missing until these daemons are back, and all data has all its copies. {@code noout} does not count. */
-    List<String> unrecovered(List<String> daemons) throws IOException {
-        return daemons.isEmpty() ? List.of() : unrecovered(query("status"), daemons);
-    }
-
-    private List<String> unrecovered(JsonNode status, List<String> daemons) throws IOException {
-        List<String> missing = new ArrayList<>();
+    /** Returns what is missing until these daemons of this node are back, and all data has all its copies. {@code noout} does not count. */
+    Health health(List<String> daemons) throws IOException {
+        List<String> absent = new ArrayList<>();
+        List<String> degraded = new ArrayList<>();
+        if (daemons.isEmpty()) {
+            return new Health(absent, degraded);
+        }
+        JsonNode status = query("status");
         List<String> running = daemons();
-        daemons.stream()
-                .filter(daemon -> !running.contains(daemon))
-                .forEach(daemon -> missing.add("Ceph's " + daemon + " does not run"));
-        List<String> quorum =
-                status.path("quorum_names").valueStream().map(JsonNode::asText).toList();
+        List<String> quorum = NodeActivity.texts(status, "quorum_names");
         ids(daemons, "mon").stream()
-                .filter(name -> !quorum.contains(name))
-                .forEach(name -> missing.add("Ceph's mon." + name + " is not in the monitors' quorum"));
-        // A monitor holds no data.
+                .filter(name -> !quorum.contains(name) || !running.contains("mon." + name))
+                .forEach(name -> absent.add("Ceph's mon." + name + " is not in the monitors' quorum"));
+        ids(daemons, "mds").stream()
+                .filter(name -> !running.contains("mds." + name))
+                .forEach(name -> absent.add("Ceph's mds." + name + " does not run"));
+        // Only an OSD holds data.
         if (ids(daemons, "osd").isEmpty()) {
-            return missing;
+            return new Health(absent, degraded);
         }
         // The placement groups report the loss of an OSD only some seconds later.
-        osds().filter(osd ->
-                        osd.path("up").asInt() == 0 && (osd.path("in").asInt() == 1 || running.contains(nameOf(osd))))
-                .forEach(osd -> missing.add("Ceph's " + nameOf(osd) + " is down"));
+        for (JsonNode osd : osds().toList()) {
+            boolean isOwn = daemons.contains(nameOf(osd));
+            if (isAwaited(osd) || (isOwn && osd.path("in").asInt() == 1 && !running.contains(nameOf(osd)))) {
+                (isOwn ? absent : degraded).add("Ceph's " + nameOf(osd) + " is down; start it, or mark it out");
+            }
+        }
         if (!status.path("mgrmap").path("available").asBoolean()) {
-            missing.add("Ceph has no active manager, so the state of its data is unknown");
+            absent.add("Ceph has no active manager, so the state of its data is unknown");
         }
         // The counts change every second, and each new reason is a write to /etc/pve.
         if (status.path("pgmap")
@@ -134,9 +135,13 @@ record CephNode(ManagedHost host) {
                 .map(group -> group.path("state_name").asText())
                 .anyMatch(state -> !List.of(state.split("\\+")).contains("active")
                         || UNSAFE.matcher(state).find())) {
-            missing.add("Ceph has placement groups that are degraded or inactive; see 'ceph status'");
+            degraded.add("Ceph has placement groups that are degraded or inactive; see 'ceph status'");
         }
-        return missing;
+        return new Health(absent, degraded);
+    }
+
+    private static boolean isAwaited(JsonNode osd) {
+        return osd.path("up").asInt() == 0 && osd.path("in").asInt() == 1;
     }
 
     /** Returns those of the daemons that are OSDs without the flag {@code noout}. The operator's own flags must outlast the turn. */
@@ -151,10 +156,9 @@ record CephNode(ManagedHost host) {
                         .toList();
     }
 
-    /** Returns whether Ceph counts all these OSDs as up, as far as it still has them. */
-    boolean areUp(List<String> names) throws IOException {
-        return osds().filter(osd -> names.contains(nameOf(osd)))
-                .allMatch(osd -> osd.path("up").asInt() == 1);
+    /** Returns whether one of these OSDs is down, and the operator has neither marked it out nor removed it. */
+    boolean awaitsAny(List<String> names) throws IOException {
+        return osds().anyMatch(osd -> names.contains(nameOf(osd)) && isAwaited(osd));
     }
 
     /** Sets or clears {@code noout}, which keeps Ceph from copying the data of these OSDs elsewhere while they are down. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.quorate.ha.ServiceIds;
 import org.quorate.management.OperationException;
 import org.quorate.management.ha.HaDrain;
@@ -28,8 +29,12 @@ public record FailedMoves(ManagedHost host) {
                 .failures(NodeTasks.MIGRATIONS, host.time().millis() / 1000 - seconds));
     }
 
-    /** Returns a sentence for each service that has failed to move since this time, in ms since the epoch. */
-    List<String> since(long sinceMs, HaDrain ha) throws IOException {
+    /**
+     * Returns a sentence for each service that has failed to move since this time, in ms since the epoch.
+     *
+     * @param isSource selects the nodes that the services were to leave
+     */
+    List<String> since(long sinceMs, HaDrain ha, Predicate<String> isSource) throws IOException {
         Map<String, String> sources = new TreeMap<>(ha.failedMoves());
         // An LRM reports a failure only for a round or two, but the master's record and a task's log stay.
         Map<String, String> recorded = ha.recordedFailures(sinceMs);
@@ -41,6 +46,7 @@ public record FailedMoves(ManagedHost host) {
                 sources.put(sid, host.name());
             }
         }
+        sources.values().removeIf(isSource.negate());
         List<String> sentences = new ArrayList<>();
         for (var move : sources.entrySet()) {
             String sid = move.getKey();

@@ -75,16 +75,46 @@ final class MaintenanceSteps {
         return state;
     }
 
+    /** Looks after the moves while the operation is paused or aborted, because the master goes on with them. */
+    RollingState watchOver(RollingState state) throws IOException {
+        return switch (state.step()) {
+            case DRAIN -> afterFailedDrain(state).orElse(state);
+            case RETURN -> afterFailedReturn(state);
+            default -> state;
+        };
+    }
+
+    /**
+     * Begins the maintenance again if a container cannot return, and a rule prefers the node. Proxmox's master repeats such a move forever,
+     * too. A single failure is no reason, because the maintenance also moves the services away that have returned.
+     */
+    private RollingState afterFailedReturn(RollingState state) throws IOException {
+        String node = state.node();
+        HaDrain ha = state.position().ownsMaintenance() ? HaDrain.read(host).orElse(null) : null;
+        if (ha == null
+                || ha.hasQueuedCommands()
+                || ha.isMaintenanceRequested(node)
+                || ha.strandedOnWayTo(node).isEmpty()) {
+            return state;
+        }
+        request(state, HaRequest.ENABLE_MAINTENANCE, Map.of("node", node));
+        return state.with(
+                state.status(),
+                (state.reason() + "\nnode '" + node + "' is in HA maintenance again, because the master kept "
+                                + String.join(", ", ha.strandedOnWayTo(node)) + " stopped while it repeated the move")
+                        .strip());
+    }
+
     /**
      * Ends the maintenance if a service has failed to leave. Proxmox's master would otherwise repeat the move forever, and never start
      * a container in between.
      */
-    Optional<RollingState> afterFailedDrain(RollingState state) throws IOException {
+    private Optional<RollingState> afterFailedDrain(RollingState state) throws IOException {
         String node = state.node();
         HaDrain ha = state.position().ownsMaintenance() ? HaDrain.read(host).orElse(null) : null;
         List<String> failures = ha == null || ha.activeOn(node).isEmpty()
                 ? List.of()
-                : new FailedMoves(host).since(state.position().sinceMs(), ha);
+                : new FailedMoves(host).since(state.position().sinceMs(), ha, node::equals);
         if (failures.isEmpty()) {
             return Optional.empty();
         }
@@ -112,7 +142,7 @@ final class MaintenanceSteps {
         }
         if (!ha.isMaintenanceRequested(node) || ha.hasQueuedCommands()) {
             List<String> failures =
-                    new ArrayList<>(new FailedMoves(host).since(state.position().sinceMs(), ha));
+                    new ArrayList<>(new FailedMoves(host).since(state.position().sinceMs(), ha, _ -> true));
             failures.addAll(ha.failuresOn(node));
             if (!failures.isEmpty()) {
                 return state.with(Status.PAUSED, RollingChecks.lines(failures));

@@ -22,6 +22,9 @@ public record ReplicatedStorage(ManagedHost host) {
     static final String CEPH = "Ceph";
     static final String DRBD = "DRBD";
 
+    /** The member of the answer with what Ceph's data lacks, which the operator may accept. */
+    static final String DEGRADED = "degraded";
+
     private static final String CHECK_UNIT = "quorate-rolling-check";
     private static final Path CHECK_SCRIPT = RollingJob.JOBS.resolveSibling("check");
     private static final int CHECK_SECONDS = 30;
@@ -29,9 +32,9 @@ public record ReplicatedStorage(ManagedHost host) {
     private static final Path BLOCK_DEVICES = Path.of("/sys/block");
     private static final Path DRBDSETUP = Path.of("/usr/sbin/drbdsetup");
 
-    /** The status has a {@code connection:} only for a peer that is not connected. */
-    private static final Pattern DRBD_FAULT =
-            Pattern.compile("\\bconnection:\\w+|\\b(peer-)?disk:(?!UpToDate|Diskless)\\w+");
+    /** A device whose disk has failed is diskless too, but is no client. */
+    private static final Pattern DRBD_FAULT = Pattern.compile(
+            "\\bconnection:(?!Connected)\\w+|\\b(peer-)?disk:(?!UpToDate|Diskless\\s+(peer-)?client:yes)\\w+");
 
     /** Returns the kinds of replicated storage whose data this node holds. */
     List<String> kinds() throws IOException {
@@ -59,9 +62,17 @@ public record ReplicatedStorage(ManagedHost host) {
      */
     public JsonNode answer(boolean reboots) throws IOException {
         ObjectNode json = ApiJson.object();
-        new CephNode(host).obstacles(reboots).forEach(json.putArray(CEPH)::add);
+        CephNode ceph = new CephNode(host);
+        List<String> daemons = ceph.canAsk() ? ceph.daemons() : List.of();
+        CephNode.Health health = ceph.health(daemons);
+        health.degraded().forEach(json.putArray(DEGRADED)::add);
+        health.absent().forEach(json.putArray(CEPH)::add);
+        if (reboots) {
+            ceph.refusalsToStop(daemons).forEach(json.withArrayProperty(CEPH)::add);
+        }
         if (reboots && hasDrbd() && host.files().exists(DRBDSETUP)) {
-            String status = new String(host.programs().output(new byte[0], DRBDSETUP.toString(), "status"), UTF_8);
+            String status =
+                    new String(host.programs().output(new byte[0], DRBDSETUP.toString(), "status", "--verbose"), UTF_8);
             DRBD_FAULT
                     .matcher(status)
                     .results()

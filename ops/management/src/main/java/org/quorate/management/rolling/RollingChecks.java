@@ -136,13 +136,13 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
     void requireDispensable(String node, RollingStep step) throws IOException {
         // The doctor and the storage come first, because the other facts would grow old while they answer.
         ClusterInspector.Inspection _ = requireVerified();
-        // The drain may have taken long. Later in the turn, a hook may have stopped what is checked.
-        boolean isFirstJob = step == plan.steps().get(plan.steps().indexOf(RollingStep.DRAIN) + 1);
-        if (isFirstJob) {
-            requirePassingCheck();
-        }
-        if (isFirstJob || step == RollingStep.COMMAND || step == RollingStep.REBOOT) {
-            requireSpareReplicas(node, NodeActivity.of(host, node), isFirstJob);
+        // A --before hook may stop what the operator's check and that of DRBD look at.
+        boolean isUntouched = step == RollingStep.BEFORE || plan.before().isEmpty();
+        if (step == RollingStep.BEFORE || step.takesNodeDown()) {
+            if (isUntouched) {
+                requirePassingCheck();
+            }
+            requireSpareReplicas(node, NodeActivity.of(host, node), isUntouched);
         }
         NodeActivity activity = Objects.requireNonNull(
                 requireIdleNodes(List.of(node), step.takesNodeDown()).get(node));
@@ -177,7 +177,11 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
                                 STORAGE_SECONDS,
                                 ReplicatedStorage.PATH,
                                 Map.of("reboots", plan.reboots() ? "1" : "0"));
-        List<String> obstacles = new ArrayList<>(NodeActivity.texts(answer, ReplicatedStorage.CEPH));
+        List<String> obstacles = new ArrayList<>();
+        if (!details.allowsDegraded()) {
+            obstacles.addAll(NodeActivity.texts(answer, ReplicatedStorage.DEGRADED));
+        }
+        obstacles.addAll(NodeActivity.texts(answer, ReplicatedStorage.CEPH));
         if (isUntouched && details.check().isEmpty()) {
             obstacles.addAll(NodeActivity.texts(answer, ReplicatedStorage.DRBD));
         }

@@ -96,7 +96,7 @@ public final class RollingOperation {
         }
         return new Preview(
                 plan,
-                details.announcing(interruptions.stream().map(Interruption::sid).toList()),
+                details.announcing(interruptions.stream().map(Interruption::key).toList()),
                 forecasts,
                 interruptions,
                 effects.remarks());
@@ -146,9 +146,9 @@ public final class RollingOperation {
         return change(state -> {
             long now = host.time().millis();
             RollingDetails.Turn turn = state.details().turn();
-            if (resumption == Resumption.SKIP && state.awaitsRecovery()) {
-                // The next node's check asks the storage again.
-                return state.with(new RollingDetails.Turn(List.of(), List.of(), turn.noout()))
+            if (resumption == Resumption.SKIP && state.awaitsGuests()) {
+                // Ceph is still awaited, because the next node may be unable to ask it.
+                return state.with(new RollingDetails.Turn(List.of(), turn.cephDaemons(), turn.noout()))
                         .resumed(now);
             }
             boolean isJobOver = state.status() == Status.JOB_FAILED || state.status() == Status.JOB_LOST;

@@ -12,6 +12,7 @@ import org.quorate.management.ha.HaDrain;
 import org.quorate.management.host.ClusterWideLock;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.rolling.state.RollingDetails.Turn;
 import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.rolling.state.RollingState;
 import org.quorate.management.rolling.state.RollingState.Status;
@@ -80,20 +81,8 @@ public final class RollingRunner {
             // Any later maintenance is the operator's own, which the next operation must not end.
             return state.owningMaintenance(false);
         }
-        if (state.status() == Status.PAUSED && isCurrent && state.node().equals(host.name())) {
-            // A job outlasts a pause, and its failure changes how the operator can go on.
-            RollingJob job = new RollingJob(host, state);
-            if (job.hasStarted() && !RollingJob.isAnyRunning(host) && !job.hasSucceeded()) {
-                return failed(state, job);
-            }
-        }
         if (state.status() != Status.RUNNING) {
-            // The maintenance outlasts a pause and an abort, and the master goes on moving services.
-            return isCurrent
-                            && state.step() == RollingStep.DRAIN
-                            && state.node().equals(host.name())
-                    ? maintenance.afterFailedDrain(state).orElse(state)
-                    : state;
+            return isCurrent && state.node().equals(host.name()) ? whileStopped(state) : state;
         }
         if (!isCurrent) {
             return state.with(
@@ -115,6 +104,25 @@ public final class RollingRunner {
         return isOwnTurn ? attempt(state) : state;
     }
 
+    /** Follows what goes on in this node's turn although the operation is paused or has ended. */
+    private RollingState whileStopped(RollingState state) throws IOException {
+        if (state.status() == Status.PAUSED) {
+            // A job outlasts a pause, and its failure changes how the operator can go on.
+            RollingJob job = new RollingJob(host, state);
+            boolean isJobOver = job.hasStarted() && !RollingJob.isAnyRunning(host);
+            if (isJobOver && !job.hasSucceeded()) {
+                return failed(state, job);
+            }
+            TurnRecovery recovery = new TurnRecovery(host, state);
+            boolean isBack =
+                    state.step().compareTo(RollingStep.REBOOT) > 0 || (state.step() == RollingStep.REBOOT && isJobOver);
+            if (isBack && recovery.mayClearNoout()) {
+                return recovery.withoutNoout();
+            }
+        }
+        return maintenance.watchOver(state);
+    }
+
     /** After an abort, Ceph must be free to replace the OSDs of a node that does not come back. */
     private boolean mustClearNoout(RollingState state) throws IOException {
         return !state.details().turn().noout().isEmpty()
@@ -127,7 +135,9 @@ public final class RollingRunner {
 
     private boolean hasMaintenanceEnded(String node) throws IOException {
         return HaDrain.read(host)
-                .filter(ha -> ha.hasQueuedCommands() || ha.isMaintenanceRequested(node))
+                .filter(ha -> ha.hasQueuedCommands()
+                        || ha.isMaintenanceRequested(node)
+                        || !ha.arrivingAt(node).isEmpty())
                 .isEmpty();
     }
 
@@ -187,6 +197,11 @@ public final class RollingRunner {
     }
 
     private RollingState check(RollingState state, RollingChecks checks) throws IOException {
+        if (!state.details().turn().equals(Turn.EMPTY)) {
+            // A downgrade has left the end of the previous turn to 1.0.0.
+            return (new CephNode(host).canAsk() ? new TurnRecovery(host, state).withoutNoout() : state)
+                    .with(Turn.EMPTY);
+        }
         // A node that is away explains more than the failure to query it.
         checks.requireSpareVotes(List.of(state.node()));
         Optional<RollingState> held = checks.effects().heldBack(state, watch);

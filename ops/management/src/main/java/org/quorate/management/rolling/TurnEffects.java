@@ -62,7 +62,7 @@ record TurnEffects(ManagedHost host, RollingPlan plan, RollingDetails details) {
                         .filter(GuestConfig::startsAtBoot)
                         .isPresent();
                 all.add(new Interruption(
-                        sid,
+                        sid + (restarts ? " restarts on " : " stops on ") + node,
                         sid + " is shut down by the reboot of " + node
                                 + (restarts ? ", and starts again" : ", and stays off, because it lacks onboot")));
             }
@@ -83,13 +83,13 @@ record TurnEffects(ManagedHost host, RollingPlan plan, RollingDetails details) {
             return Optional.of(watch.waiting(state, awaited));
         }
         List<Interruption> unlisted = interruptions(state.node(), false).stream()
-                .filter(interruption -> !state.details().isAnnounced(interruption.sid()))
+                .filter(interruption -> !state.details().isAnnounced(interruption.key()))
                 .toList();
         return unlisted.isEmpty()
                 ? Optional.empty()
                 : Optional.of(state.with(state.details()
                                 .announcing(
-                                        unlisted.stream().map(Interruption::sid).toList()))
+                                        unlisted.stream().map(Interruption::key).toList()))
                         .with(
                                 Status.PAUSED,
                                 "the plan did not list these interruptions, which a resume accepts:\n"

@@ -70,18 +70,21 @@ record TurnRecovery(ManagedHost host, RollingState state) {
         return turn.equals(Turn.EMPTY) ? Optional.empty() : Optional.of(state.with(Turn.EMPTY));
     }
 
-    /** Returns whether {@code noout} has done its job: the OSDs are up, or the operator no longer waits for them. */
-    private boolean mayClearNoout() throws IOException {
-        return !turn().noout().isEmpty()
-                && (turn().cephDaemons().isEmpty() || new CephNode(host).areUp(turn().noout()));
+    /** Returns whether {@code noout} is set, and has done its job. */
+    boolean mayClearNoout() throws IOException {
+        return !turn().noout().isEmpty() && !new CephNode(host).awaitsAny(turn().noout());
     }
 
     /** Returns a sentence for everything that only needs more time. */
     private List<String> pending() throws IOException {
-        List<String> pending = new ArrayList<>(new CephNode(host).unrecovered(turn().cephDaemons()));
+        CephNode.Health ceph = new CephNode(host).health(turn().cephDaemons());
+        List<String> pending = new ArrayList<>(ceph.absent());
+        if (!state.details().allowsDegraded()) {
+            pending.addAll(ceph.degraded());
+        }
         new ReplicatedStorage(host).failureOf(state.details().check()).ifPresent(pending::add);
         // The unit is not even active while it waits for others, but it has a job until the last start delay is over.
-        if (state.plan().reboots()
+        if (!turn().guests().isEmpty()
                 && !NodeActivity.unitProperties(host, "Job", List.of(GUESTS_UNIT))
                         .isEmpty()) {
             pending.add(GUESTS_UNIT + " is still starting the guests outside HA");

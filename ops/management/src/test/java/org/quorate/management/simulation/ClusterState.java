@@ -109,7 +109,7 @@ record ClusterState(Map<String, String> facts) {
             return VERSION.matcher(content).replaceFirst("");
         }
         if (path.endsWith(RollingFile.NAME)) {
-            return RollingScenarios.parse(content).orElseThrow().summary();
+            return RollingScenarios.parse(content, "").orElseThrow().summary();
         }
         if (path.endsWith("/lrm_status") || path.endsWith(PveStore.MANAGER_STATUS)) {
             return TIMESTAMP.matcher(content).replaceAll("TIME");

@@ -16,9 +16,10 @@ import org.quorate.management.peer.ApiJson;
  * only with {@code noout}, and only while all data has all its copies.
  */
 final class FakeCeph {
-    /** The OSDs, such as {@code osd.0}, that are down, and that have the flag. */
+    /** The OSDs, such as {@code osd.0}, that are down, that are marked out, and that have the flag. */
     final Set<String> down = new TreeSet<>();
 
+    final Set<String> out = new TreeSet<>();
     final Set<String> noout = new TreeSet<>();
     Duration recoveryTime = Duration.ofMinutes(5);
 
@@ -53,7 +54,7 @@ final class FakeCeph {
     }
 
     boolean isDegraded() {
-        return !down.isEmpty() || cluster.now().isBefore(recoveredAt);
+        return !out.containsAll(down) || cluster.now().isBefore(recoveredAt);
     }
 
     void onShutdown(FakeNode node, Duration downtime) {
@@ -87,7 +88,7 @@ final class FakeCeph {
                         .addObject()
                         .put("osd", cluster.nodes.indexOf(node))
                         .put("up", down.contains(osdOf(node)) ? 0 : 1)
-                        .put("in", 1)
+                        .put("in", out.contains(osdOf(node)) ? 0 : 1)
                         .putArray("state")
                         .add(noout.contains(osdOf(node)) ? "noout" : "exists"));
             case "ok-to-stop" -> {

@@ -34,6 +34,9 @@ final class FakeCluster {
     /** Why Proxmox refuses to move a guest, by service id. */
     final Map<String, String> refusedMoves = new HashMap<>();
 
+    /** The node to which a rule keeps pulling the HA services, or empty. */
+    String preferredNode = "";
+
     final RandomSource random;
     final TestKeys keys;
     boolean isQnetdUp = true;

@@ -58,7 +58,7 @@ final class FakeHaMaster {
                         cluster,
                         service.getKey(),
                         service.getValue(),
-                        targetOf(service.getValue(), status, returns),
+                        targetOf(service.getValue(), status, returns, cluster.preferredNode),
                         results);
             }
             files.write(COMMANDS, "");
@@ -74,7 +74,7 @@ final class FakeHaMaster {
         }
     }
 
-    private static String targetOf(ServiceEntry entry, ManagerStatus status, boolean returns) {
+    private static String targetOf(ServiceEntry entry, ManagerStatus status, boolean returns, String preferred) {
         String from = entry.node;
         if (!status.isOnline(from)) {
             entry.maintenanceNode = from;
@@ -83,7 +83,7 @@ final class FakeHaMaster {
                     .findFirst()
                     .orElse(from);
         }
-        String home = entry.maintenanceNode;
+        String home = preferred.isEmpty() ? entry.maintenanceNode : preferred;
         if (returns && home != null && status.isOnline(home)) {
             entry.maintenanceNode = null;
             return home;
@@ -97,8 +97,11 @@ final class FakeHaMaster {
         FakeNode source = cluster.node(entry.node);
         String refusal = cluster.refusedMoves.get(sid);
         entry.running = target.equals(entry.node);
+        // A result is that of the present instruction, unless the master has ordered the move again.
+        entry.uid = entry.state.isMove() ? "repeated" : "uid";
         if (entry.state.isMove()) {
             entry.state = ServiceState.STARTED;
+            entry.target = null;
         }
         if (entry.running) {
             return;
@@ -115,6 +118,7 @@ final class FakeHaMaster {
             return;
         }
         entry.state = ServiceState.RELOCATE;
+        entry.target = target;
         results.put(entry.node, "\"uid\": {\"sid\": \"" + sid + "\", \"state\": \"relocate\", \"exit_code\": 1}");
         // A locked guest is refused before there is a task.
         if (!refusal.isEmpty()) {

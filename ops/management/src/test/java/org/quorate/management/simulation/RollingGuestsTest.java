@@ -188,6 +188,61 @@ class RollingGuestsTest extends RollingTestBase {
         ends(Status.PAUSED, "vm:500 has failed to move from node 'b': no memory");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aContainerThatARuleKeepsPullingBackIsNotLeftStopped(boolean isAborted) {
+        onlyService("ct:201", "cores: 1");
+        cluster.preferredNode = "a";
+        succeeds(start(cluster, rebootWithoutPreflight("a")));
+        runTo(RollingStep.REBOOT);
+        cluster.refusedMoves.put("ct:201", "no tunnel");
+        ends(Status.PAUSED, "ct:201 has failed to move from node 'b'");
+        if (isAborted) {
+            abort();
+        }
+        runUntil(cluster, () -> ha().services.get("ct:201").running);
+        assertThat(state().reason()).contains("node 'a' is in HA maintenance again");
+        assertThat(state().position().ownsMaintenance()).isTrue();
+    }
+
+    @Test
+    void aFailedMoveBetweenOtherNodesDoesNotUndoTheDrain() {
+        ManagerStatus status = ha();
+        ServiceEntry other = new ServiceEntry(ServiceState.STARTED, "c", "other");
+        other.failedMove = new FailedMove("b", cluster.now().getEpochSecond() + 600, 1, "no tunnel");
+        status.services.put("vm:700", other);
+        write(PveStore.MANAGER_STATUS, ManagerStatusJson.format(status));
+        write("ha/resources.cfg", "vm: 500\n\nvm: 700\n");
+        succeeds(start(cluster, rebootWithoutPreflight("a")));
+        runTo(RollingStep.REBOOT);
+        assertThat(ha().servicesOn("a")).isEmpty();
+    }
+
+    @Test
+    void aGuestThatWouldNoLongerStartAgainNeedsAResume() {
+        runOutsideHa("c", 105, "onboot: 1\n");
+        succeeds(start(cluster, rebootStoppingGuests("b", "c")));
+        write(PveStore.guestPath("vm:105", "c"), "cores: 1\n");
+        ends(Status.PAUSED, "vm:105 is shut down by the reboot of c, and stays off");
+    }
+
+    @Test
+    void aStartOfTheGuestsThatHangsCanBeSkipped() {
+        runOutsideHa("c", 105, "onboot: 1\n");
+        jobs("c").isStartingGuests = true;
+        succeeds(start(cluster, rebootStoppingGuests("c")));
+        ends(Status.PAUSED, "pve-guests.service is still starting");
+        completesAfter(Resumption.SKIP);
+    }
+
+    @Test
+    void aRestartThatAnOlderReleaseHasPlannedStillDrains() {
+        succeeds(start(cluster, restart("a")));
+        write("priv/rolling-details.json", "");
+        runTo(RollingStep.RESTART);
+        assertThat(ha().servicesOn("a")).isEmpty();
+    }
+
     @Test
     void aGuestThatCanNoLongerMigrateIsNotMovedBack() {
         succeeds(start(cluster, reboot("a")));
@@ -288,7 +343,7 @@ class RollingGuestsTest extends RollingTestBase {
     void aRestartDrainsOnRequestAndForHooks() {
         onlyService("ct:201", "mp0: /mnt/nas/media,mp=/media");
         RollingPlan plain = new RollingPlan(List.of("a"), List.of(), false, "", "", false, true, 600);
-        refused(start(cluster, plain, RollingDetails.of("", true)), "ct:201 cannot migrate");
+        refused(start(cluster, plain, RollingDetails.of("", true, false)), "ct:201 cannot migrate");
         refused(
                 start(cluster, new RollingPlan(List.of("a"), List.of(), false, "x", "", false, true, 600)),
                 "ct:201 cannot migrate");

@@ -62,7 +62,7 @@ final class RollingScenarios {
     }
 
     static boolean start(FakeCluster cluster, RollingPlan plan) {
-        return start(cluster, plan, RollingDetails.of("", false));
+        return start(cluster, plan, RollingDetails.of("", false, false));
     }
 
     static boolean start(FakeCluster cluster, RollingPlan plan, RollingDetails details) {

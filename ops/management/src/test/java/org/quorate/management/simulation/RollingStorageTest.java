@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.management.rolling.RollingOperation.Resumption;
 import org.quorate.management.rolling.state.RollingDetails;
+import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.rolling.state.RollingPlan;
 import org.quorate.management.rolling.state.RollingState.Status;
 import org.quorate.management.rolling.state.RollingStep;
@@ -102,16 +103,67 @@ class RollingStorageTest extends RollingTestBase {
     }
 
     @Test
-    void anOsdThatDoesNotComeBackCanBeSkippedButStopsTheNextNode() {
+    void anOsdThatDoesNotComeBackIsAwaitedUntilItIsMarkedOut() {
         FakeCeph ceph = withCeph();
-        succeeds(start(cluster, reboot("b", "c")));
+        succeeds(start(cluster, reboot("b")));
         runUntil(cluster, () -> !ceph.down.isEmpty());
         runUntil(cluster, ceph.down::isEmpty);
         ceph.down.add("osd.1");
-        ends(Status.PAUSED, "osd.1 is down");
-        succeeds(RollingScenarios.resume(cluster, Resumption.SKIP));
-        ends(Status.PAUSED, "the storage cannot spare node 'c'");
+        ends(Status.PAUSED, "osd.1 is down; start it, or mark it out");
+        refused(RollingScenarios.resume(cluster, Resumption.SKIP), "apply only to");
+        ceph.out.add("osd.1");
+        completesAfter(Resumption.DEFAULT);
         assertThat(ceph.noout).isEmpty();
+    }
+
+    @Test
+    void nooutEndsDuringAPauseWhenTheNodeIsBack() {
+        FakeCeph ceph = withCeph();
+        jobs("b").bootTime = Duration.ofMinutes(15);
+        succeeds(start(cluster, reboot("b")));
+        ends(Status.PAUSED, "'b' does not report");
+        runUntil(cluster, ceph.noout::isEmpty);
+        assertThat(ceph.down).isEmpty();
+        assertThat(state().status()).isEqualTo(Status.PAUSED);
+    }
+
+    @Test
+    void theNextTurnClearsWhatADowngradedNodeHasLeft() {
+        FakeCeph ceph = withCeph();
+        succeeds(start(cluster, reboot("c")));
+        ceph.noout.add("osd.1");
+        write(
+                "priv/rolling-details.json",
+                cluster.node("a")
+                        .files
+                        .content(RollingFile.DETAILS)
+                        .replace(
+                                "\"ceph_daemons\":[],\"noout\":[]",
+                                "\"ceph_daemons\":[\"mon.b\"],\"noout\":[\"osd.1\"]"));
+        ends(Status.DONE, "");
+        assertThat(ceph.noout).isEmpty();
+    }
+
+    @Test
+    void theOperatorCanAcceptDegradedDataButNotARefusalOfCeph() {
+        FakeCeph ceph = withCeph();
+        ceph.down.add("osd.2");
+        ceph.indispensable = "osd";
+        RollingDetails allowing = RollingDetails.of("", false, true);
+        refused(start(cluster, reboot("b"), allowing), "osd.1 must not stop");
+        succeeds(start(cluster, RollingScenarios.run("b"), allowing));
+        ends(Status.DONE, "");
+    }
+
+    @Test
+    void theCheckIsRepeatedBetweenACommandAndItsReboot() {
+        jobs("b").passingChecks.add("in-sync");
+        RollingPlan plan = new RollingPlan(List.of("b"), List.of("upgrade"), true, "", "", false, false, 600);
+        succeeds(start(cluster, plan, RollingDetails.of("in-sync", false, false)));
+        runUntil(cluster, jobs("b")::isRunning);
+        jobs("b").passingChecks.clear();
+        ends(Status.PAUSED, "the --check hook does not succeed");
+        assertThat(jobs("b").begun).containsExactly("command-0");
     }
 
     @Test
@@ -128,9 +180,11 @@ class RollingStorageTest extends RollingTestBase {
         RollingPlan plan = new RollingPlan(List.of("c"), List.of(), true, "", "wait", false, false, 600);
         cluster.node("c").put("/sys/block/drbd0/size", "8\n");
         String status =
-                "r0 role:Secondary\n  disk:UpToDate\n  b role:Primary\n    peer-disk:UpToDate\n  a role:Secondary\n    peer-disk:Diskless\n";
+                "r0 role:Secondary\n  disk:UpToDate\n  b connection:Connected role:Primary\n    peer-disk:UpToDate\n  a role:Secondary\n    peer-disk:Diskless peer-client:yes\n";
         cluster.node("c").put("/usr/sbin/drbdsetup", status.replace("peer-disk:UpToDate", "peer-disk:Inconsistent"));
         refused(start(cluster, plan), "DRBD is not in sync (peer-disk:Inconsistent)");
+        cluster.node("c").put("/usr/sbin/drbdsetup", status.replace("client:yes", "client:no"));
+        refused(start(cluster, plan), "DRBD is not in sync (peer-disk:Diskless)");
         cluster.node("c").put("/usr/sbin/drbdsetup", status);
         succeeds(start(cluster, plan));
     }
@@ -138,7 +192,7 @@ class RollingStorageTest extends RollingTestBase {
     @Test
     void theCheckMustPassBeforeTheFirstNodeAndAfterEach() {
         cluster.node("b").put("/sys/block/drbd0/size", "8\n");
-        succeeds(start(cluster, reboot("b", "c"), RollingDetails.of("in-sync", false)));
+        succeeds(start(cluster, reboot("b", "c"), RollingDetails.of("in-sync", false, false)));
         ends(Status.PAUSED, "the --check hook does not succeed");
         assertThat(state().step()).isEqualTo(RollingStep.CHECK);
 

@@ -9,15 +9,16 @@ import java.util.stream.Stream;
  *
  * @param check a shell command that succeeds while the replicated storage can spare the node, or empty
  * @param drains whether a restart moves the HA services away even where it need not
- * @param announced the services and guests whose interruption the operator has accepted
+ * @param allowsDegraded whether Ceph's data may lack copies
+ * @param announced the keys of the interruptions that the operator has accepted
  * @param turn what the current node has to get back, or to undo
  */
-public record RollingDetails(String check, boolean drains, List<String> announced, Turn turn) {
-    /** Stands for every service in {@code announced}. */
+public record RollingDetails(String check, boolean drains, boolean allowsDegraded, List<String> announced, Turn turn) {
+    /** Stands for every key in {@code announced}. */
     private static final String ALL = "*";
 
-    /** The details of an operation that 1.0.0 has started, whose plan announced any interruption. */
-    public static final RollingDetails NONE = new RollingDetails("", false, List.of(ALL), Turn.EMPTY);
+    /** The details of an operation that 1.0.0 has started, whose plan announced moves, and no single interruption. */
+    public static final RollingDetails NONE = new RollingDetails("", true, false, List.of(ALL), Turn.EMPTY);
 
     /**
      * What ran on the node before it went down.
@@ -49,21 +50,21 @@ public record RollingDetails(String check, boolean drains, List<String> announce
     }
 
     /** Returns what the operator has asked for. It throws an {@link IllegalArgumentException} if the check is too long. */
-    public static RollingDetails of(String check, boolean drains) {
+    public static RollingDetails of(String check, boolean drains, boolean allowsDegraded) {
         RollingPlan.requireStorable(check);
-        return new RollingDetails(check, drains, List.of(), Turn.EMPTY);
+        return new RollingDetails(check, drains, allowsDegraded, List.of(), Turn.EMPTY);
     }
 
-    public boolean isAnnounced(String sid) {
-        return announced.contains(ALL) || announced.contains(sid);
+    public boolean isAnnounced(String key) {
+        return announced.contains(ALL) || announced.contains(key);
     }
 
-    public RollingDetails announcing(List<String> sids) {
-        return new RollingDetails(check, drains, union(announced, sids), turn);
+    public RollingDetails announcing(List<String> keys) {
+        return new RollingDetails(check, drains, allowsDegraded, union(announced, keys), turn);
     }
 
     public RollingDetails with(Turn other) {
-        return new RollingDetails(check, drains, announced, other);
+        return new RollingDetails(check, drains, allowsDegraded, announced, other);
     }
 
     private static List<String> union(List<String> some, List<String> others) {

@@ -178,11 +178,11 @@ public record RollingState(
         return status == Status.ABORTED && position.ownsMaintenance ? Optional.of(node()) : Optional.empty();
     }
 
-    /** Returns whether the operation is paused because a guest or a daemon of Ceph is not back on the node. */
-    public boolean awaitsRecovery() {
+    /** Returns whether the operation is paused while it waits for guests outside HA to run again. */
+    public boolean awaitsGuests() {
         return status == Status.PAUSED
                 && step() == RollingStep.RETURN
-                && !details.turn().equals(RollingDetails.Turn.EMPTY);
+                && !details.turn().guests().isEmpty();
     }
 
     /** Returns the state in which this step goes on with a new timeout, and repeats a job that has not succeeded. */
