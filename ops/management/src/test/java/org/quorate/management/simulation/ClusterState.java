@@ -111,6 +111,9 @@ record ClusterState(Map<String, String> facts) {
         if (path.endsWith(RollingFile.NAME)) {
             return RollingScenarios.parse(content, "").orElseThrow().summary();
         }
+        if (path.endsWith(RollingFile.DETAILS.toString())) {
+            return content.replaceFirst("\"id\":\"\\w+\"", "ID");
+        }
         if (path.endsWith("/lrm_status") || path.endsWith(PveStore.MANAGER_STATUS)) {
             return TIMESTAMP.matcher(content).replaceAll("TIME");
         }
