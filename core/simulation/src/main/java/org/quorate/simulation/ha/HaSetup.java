@@ -35,14 +35,15 @@ public record HaSetup(
     /**
      * A service, which runs from the beginning.
      *
-     * @param id {@code vm:NUMBER} or {@code systemd:NAME.service}
+     * @param id {@code vm:NUMBER}, {@code ct:NUMBER} or {@code systemd:NAME.service}
      * @param nodeId where it runs at first
      * @param isManaged whether it is added to HA as soon as the cluster can write
      * @param onIsolation what a guard does with it
      * @param isPausable whether the guard can show that nothing of it reaches shared storage while it is paused
      */
     public record Service(String id, int nodeId, boolean isManaged, OnIsolation onIsolation, boolean isPausable) {
-        private static final Pattern ID = Pattern.compile("vm:[1-9][0-9]{2,8}|systemd:[a-z][a-z0-9-]{0,63}\\.service");
+        private static final Pattern ID =
+                Pattern.compile("(vm|ct):[1-9][0-9]{2,8}|systemd:[a-z][a-z0-9-]{0,63}\\.service");
 
         /** Creates a service that a guard pauses. */
         public Service(String id, int nodeId, boolean isManaged) {

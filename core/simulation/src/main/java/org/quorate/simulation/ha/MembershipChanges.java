@@ -73,9 +73,9 @@ public final class MembershipChanges {
 
     private void moveFiles(SimulatedMount mount, String former, String name) {
         mount.createDirectory("nodes/" + name);
-        mount.createDirectory("nodes/" + name + "/qemu-server");
+        operator.createGuestDirectories(mount, name);
         List<String> files = new ArrayList<>(List.of("/lrm_status"));
-        all.services().forEach(service -> files.add("/qemu-server/" + service.name() + ".conf"));
+        all.services().forEach(service -> files.add(service.directory() + "/" + service.name() + ".conf"));
         for (String file : files) {
             if (mount.modificationTime("nodes/" + former + file).isPresent()) {
                 mount.rename("nodes/" + former + file, "nodes/" + name + file);

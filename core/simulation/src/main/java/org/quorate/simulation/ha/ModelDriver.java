@@ -27,7 +27,7 @@ final class ModelDriver implements ResourceDriver {
 
     @Override
     public boolean supports(String type) {
-        return type.equals("vm") || type.equals("systemd");
+        return type.equals("vm") || type.equals("ct") || type.equals("systemd");
     }
 
     @Override
@@ -88,8 +88,11 @@ final class ModelDriver implements ResourceDriver {
         HaMachine to = all.machine(target);
         int boot = to.boots();
         guest.migrationBegins(machine);
-        if (!live) {
+        if (!live || guest.isContainer()) {
             stop(guest);
+        }
+        if (!guest.isMovable()) {
+            throw new HaException("cannot migrate " + sid + " - it uses a local resource");
         }
         if (!reaches(to, boot) || !isAtHome(guest)) {
             return false;

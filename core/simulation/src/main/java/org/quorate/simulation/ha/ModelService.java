@@ -13,10 +13,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.ha.OnIsolation;
+import org.quorate.ha.ServiceIds;
 
 /** The truth about a guest or a unit: where it runs, whatever the managers believe. */
 public final class ModelService {
-    private static final String GUEST = "vm:";
     private static final int LONGEST_START_MILLIS = 3_000;
     private static final int LONGEST_STOP_MILLIS = 8_000;
     private static final int LONGEST_COPY_MILLIS = 15_000;
@@ -36,6 +36,7 @@ public final class ModelService {
 
     private int interruptions;
 
+    private boolean isMovable = true;
     private int runs;
     private int instances;
     private @Nullable HaMachine host;
@@ -94,6 +95,15 @@ public final class ModelService {
         }
     }
 
+    /** Sets whether the migration of a guest works. A local ISO image or a bind mount makes Proxmox refuse it. */
+    public void setMovable(boolean isMovable) {
+        this.isMovable = isMovable;
+    }
+
+    boolean isMovable() {
+        return isMovable;
+    }
+
     OnIsolation onIsolation() {
         return onIsolation;
     }
@@ -130,7 +140,7 @@ public final class ModelService {
     }
 
     boolean isGuest() {
-        return id.startsWith(GUEST);
+        return !ServiceIds.isHostService(id);
     }
 
     /** Returns the id without its type. */
@@ -138,9 +148,18 @@ public final class ModelService {
         return id.substring(id.indexOf(':') + 1);
     }
 
+    /** Returns the directory of a guest's configuration, below that of its node. */
+    String directory() {
+        return isContainer() ? "/lxc" : "/qemu-server";
+    }
+
+    boolean isContainer() {
+        return id.startsWith("ct:");
+    }
+
     /** Returns the path of a guest's configuration while this machine owns it. */
     String configurationOn(HaMachine machine) {
-        return "nodes/" + machine.name() + "/qemu-server/" + name() + ".conf";
+        return "nodes/" + machine.name() + directory() + "/" + name() + ".conf";
     }
 
     @Nullable

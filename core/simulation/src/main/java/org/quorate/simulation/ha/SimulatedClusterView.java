@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.base.VoteTenure;
 import org.quorate.base.VotequorumFlag;
+import org.quorate.clusterfs.tree.GuestType;
 import org.quorate.engine.QuorumView;
 import org.quorate.ha.HaException;
 import org.quorate.ha.lease.Roster;
@@ -58,7 +59,8 @@ final class SimulatedClusterView implements ClusterView {
                 .tree()
                 .guests()
                 .guests()
-                .forEach(guest -> homes.put("vm:" + guest.vmid(), guest.node()));
+                .forEach(guest ->
+                        homes.put((guest.type() == GuestType.LXC ? "ct:" : "vm:") + guest.vmid(), guest.node()));
         guestHomes = homes;
     }
 

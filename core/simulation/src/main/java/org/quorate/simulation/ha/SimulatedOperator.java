@@ -75,7 +75,7 @@ public final class SimulatedOperator {
         mount.createDirectory("nodes");
         for (HaMachine machine : all.machines()) {
             mount.createDirectory("nodes/" + machine.name());
-            mount.createDirectory("nodes/" + machine.name() + "/qemu-server");
+            createGuestDirectories(mount, machine.name());
         }
         for (HaSetup.Service declared : all.setup().services()) {
             ModelService service = all.service(declared.id());
@@ -99,6 +99,13 @@ public final class SimulatedOperator {
         mount.write(SectionFormat.FENCE_DEVICES.path(), text.toString());
     }
 
+    void createGuestDirectories(SimulatedMount mount, String node) {
+        mount.createDirectory("nodes/" + node + "/qemu-server");
+        if (all.services().stream().anyMatch(ModelService::isContainer)) {
+            mount.createDirectory("nodes/" + node + "/lxc");
+        }
+    }
+
     private void writeOptions(SimulatedMount mount) {
         StringBuilder text = new StringBuilder();
         if (!failoverTime.isEmpty()) {
@@ -113,7 +120,9 @@ public final class SimulatedOperator {
     }
 
     private static String isolationLine(ModelService service) {
-        return service.onIsolation() == OnIsolation.AUTO ? "" : "\ton-isolation " + word(service.onIsolation()) + "\n";
+        return service.onIsolation() == OnIsolation.AUTO && !service.isContainer()
+                ? ""
+                : "\ton-isolation " + word(service.onIsolation()) + "\n";
     }
 
     /** Sets the failover time in seconds, or turns leases off with 0. The default time removes the setting. */

@@ -210,7 +210,10 @@ final class HaScenarioActions {
         /** The operator adds it to HA, or has it managed again. */
         MANAGED,
         IGNORED,
-        CRASHES
+        CRASHES,
+        /** Each migration of the guest is refused from now on, after the stop unless it is live. */
+        UNMOVABLE,
+        MOVABLE
     }
 
     record OnService(String serviceId, ServiceVerb verb) implements ScenarioAction.HaAction {
@@ -220,6 +223,8 @@ final class HaScenarioActions {
                 case MANAGED -> ha.operator().setManaged(serviceId, true);
                 case IGNORED -> ha.operator().setManaged(serviceId, false);
                 case CRASHES -> ha.service(serviceId).crash();
+                case UNMOVABLE -> ha.service(serviceId).setMovable(false);
+                case MOVABLE -> ha.service(serviceId).setMovable(true);
             }
         }
 

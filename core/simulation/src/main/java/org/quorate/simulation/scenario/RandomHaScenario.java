@@ -97,6 +97,7 @@ public final class RandomHaScenario {
     }
 
     private Scenario withBursts(int takeoverMillis, RandomSource shape) {
+        refuseMigrations();
         boolean hasEpisode = shape.nextInt(4) == 0 || !setup.nodeLists().isEmpty();
         if (hasEpisode) {
             atMillis = Math.max(atMillis, SETTLED_MILLIS);
@@ -111,14 +112,22 @@ public final class RandomHaScenario {
         return endAt(atMillis + takeoverMillis, shape.nextInt(3) == 0);
     }
 
+    /** Makes the second guest unmovable in a third of the runs. It draws from a source of its own, which leaves the other faults alone. */
+    private void refuseMigrations() {
+        if (RandomSource.seeded(setup.seed() ^ 0x6d76L).nextInt(3) == 0) {
+            addAfter(0, new HaScenarioActions.OnService(services.get(1).id(), ServiceVerb.UNMOVABLE));
+        }
+    }
+
     private static ScenarioSetup cluster(long seed, String thirdService, RandomSource random) {
         int kind = random.nextInt(20);
         int nodes = kind < 3 ? 2 : kind < 18 ? 3 : kind - 14;
         List<HaSetup.Shutdown> policies = List.of(HaSetup.Shutdown.values());
+        String second = thirdService.equals(UNIT) && Math.floorMod(seed, 4) == 1 ? "ct:102" : "vm:102";
         HaSetup ha = HaSetup.DEFAULT
                 .withShutdown(policies.get(random.nextInt(policies.size())))
                 .with(new HaSetup.Service("vm:101", 1 + random.nextInt(nodes), true))
-                .with(new HaSetup.Service("vm:102", 1 + random.nextInt(nodes), random.nextInt(2) == 0))
+                .with(new HaSetup.Service(second, 1 + random.nextInt(nodes), random.nextInt(2) == 0))
                 .with(new HaSetup.Service(thirdService, 1 + random.nextInt(nodes), random.nextInt(3) > 0));
         ha = random.nextInt(5) == 0 ? ha.withWallClockLocks() : ha;
         ScenarioSetup setup = ScenarioSetup.DEFAULT.withNodes(nodes);

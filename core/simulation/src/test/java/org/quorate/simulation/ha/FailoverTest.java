@@ -139,4 +139,26 @@ final class FailoverTest {
 
         assertThat(ha.service("vm:100").nodeId()).hasValue(1);
     }
+
+    @Test
+    void aContainerThatCannotMigrateRunsOnDuringAMaintenanceAndFailsOverAtAShutdown() {
+        String script = """
+                nodes 3
+                ha shutdown migrate
+                service ct:200 on 3
+                at 50s service ct:200 unmovable
+                at 60s maintenance 3 on
+                at 130s check service ct:200 on 3
+                at 420s shutdown 3
+                at 560s check service ct:200 on 1,2
+                duration 560s
+                """;
+        HaSimulation ha = HaScripts.run(script);
+
+        assertThat(ha.service("ct:200").instances()).isEqualTo(3);
+        assertThat(ha.resets()).isZero();
+        String underProxmox =
+                script.replace("ha shutdown", "ha proxmox\nha shutdown").replaceAll(".* check .*\n", "");
+        assertThat(HaScripts.violated(HaScripts.parse(underProxmox))).isEqualTo("BoundedRecovery");
+    }
 }
