@@ -7,10 +7,11 @@ use PVE::QemuServer::Monitor;
 sub launch {
     my ($id, @options) = @_;
     my $run = $PVE::StandIn::RUN;
-    my @arguments = split ' ', PVE::StandIn::config('VM', $id)->{args} // '';
-    my @program = $PVE::StandIn::ROOT
-        ? 'fake-guest'
-        : (qw(systemd-run --quiet --collect --scope --slice=qemu), "--unit=$id", qw(qemu-system-x86_64 -nodefaults -display none));
+    my $config = PVE::StandIn::config('VM', $id);
+    my @arguments = split ' ', $config->{args} // '';
+    my @qemu = qw(qemu-system-x86_64 -nodefaults -display none);
+    my @program = !$PVE::StandIn::ROOT ? (qw(systemd-run --quiet --collect --scope --slice=qemu), "--unit=$id", @qemu)
+        : ($config->{tags} // '') eq 'real' ? @qemu : 'fake-guest';
     File::Path::make_path($run);
     system(@program, '-daemonize', '-pidfile', "$run/$id.pid", '-qmp', "unix:$run/$id.qmp,server=on,wait=off", @arguments, @options) == 0
         or die 'start failed: QEMU exited with code ' . ($? >> 8) . "\n";

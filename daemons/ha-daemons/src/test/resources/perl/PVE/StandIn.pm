@@ -1,5 +1,6 @@
 # What the stand-ins for Proxmox's modules share. They are installed in ROOT/usr/share/perl5, and use only files below ROOT. On a test
-# machine ROOT is empty, and a VM is Debian's QEMU in its scope, with the arguments of the line 'args:' in its file.
+# machine ROOT is empty, and a VM is Debian's QEMU in its scope, with the arguments of the line 'args:' in its file. Elsewhere, the tag
+# 'real' selects that QEMU.
 package PVE::StandIn;
 use strict;
 use warnings;

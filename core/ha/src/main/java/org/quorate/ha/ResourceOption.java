@@ -51,7 +51,7 @@ public enum ResourceOption {
             Text.HEALTH_CHECK,
             "",
             "A test that the running service must pass: `tcp:PORT`, `tcp:HOST:PORT`, an `http://` or `https://` URL,"
-                    + " or `exec:COMMAND`, which a shell runs as root."),
+                    + " `exec:COMMAND`, which a shell runs as root, or `agent`, which pings the QEMU guest agent of a VM."),
     CHECK_INTERVAL(
             "check-interval", new Range(1, 3600), "10", "The seconds between two checks.", /* featureLevel= */ 1),
     CHECK_TIMEOUT(

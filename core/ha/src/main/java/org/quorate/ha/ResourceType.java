@@ -94,9 +94,7 @@ public enum ResourceType {
     }
 
     private static Declaration hostService(String word, Function<String, Optional<String>> refuseName) {
-        return new Declaration(word, refuseName)
-                .allows(AFTER, CHECK, CHECK_INTERVAL, CHECK_TIMEOUT, CHECK_FAILURES, READY_TIMEOUT, FAILURE_TIMEOUT)
-                .with(Trait.HOST_SERVICE);
+        return new Declaration(word, refuseName).allows(AFTER, FAILURE_TIMEOUT).with(Trait.HOST_SERVICE);
     }
 
     /** Returns the type that is spelled {@code word} before the colon of a service id. */
@@ -140,11 +138,27 @@ public enum ResourceType {
         return optionalKeys;
     }
 
+    /** Returns the keys that a guest has in quorate.cfg instead. */
+    public static List<String> guestKeys() {
+        return VM.declared.keys(option -> !option.isProxmox());
+    }
+
     private static final class Declaration {
         final String word;
         final Function<String, Optional<String>> refuseName;
-        final Set<ResourceOption> options =
-                EnumSet.of(STATE, MAX_RESTART, MAX_RELOCATE, FAILBACK, AUTO_REBALANCE, COMMENT, ON_ISOLATION);
+        final Set<ResourceOption> options = EnumSet.of(
+                STATE,
+                MAX_RESTART,
+                MAX_RELOCATE,
+                FAILBACK,
+                AUTO_REBALANCE,
+                COMMENT,
+                ON_ISOLATION,
+                CHECK,
+                CHECK_INTERVAL,
+                CHECK_TIMEOUT,
+                CHECK_FAILURES,
+                READY_TIMEOUT);
         final Set<ResourceOption> required = EnumSet.noneOf(ResourceOption.class);
         final Map<ResourceOption, String> defaults = new EnumMap<>(ResourceOption.class);
         final Set<Trait> traits = EnumSet.noneOf(Trait.class);

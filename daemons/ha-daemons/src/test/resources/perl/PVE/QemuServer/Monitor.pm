@@ -11,6 +11,10 @@ sub mon_cmd {
         print $socket qq({"execute": "$each"}\n);
         do { $answer = <$socket> // die "VM $id qmp command '$each' failed\n" } until $answer =~ /^\{"(return|error)"/;
     }
+    if ($command eq 'query-blockstats') {
+        require JSON::PP;
+        return JSON::PP::decode_json($answer)->{return};
+    }
     return { $answer =~ /"(status)": "([^"]*)"/ };
 }
 1;

@@ -9,6 +9,11 @@ public sealed interface HealthCheck {
     /** Passes if the shell command exits with 0. */
     record Command(String line) implements HealthCheck {}
 
+    /** Passes if the QEMU guest agent of a VM answers. */
+    record GuestAgent() implements HealthCheck {
+        public static final String WORD = "agent";
+    }
+
     /** Passes if a connection is accepted. */
     record Tcp(String host, int port) implements HealthCheck {
         private static final Pattern SYNTAX =
@@ -31,6 +36,9 @@ public sealed interface HealthCheck {
         if (value.startsWith("exec:") && !value.substring("exec:".length()).isBlank()) {
             return new Command(value.substring("exec:".length()));
         }
+        if (value.equals(GuestAgent.WORD)) {
+            return new GuestAgent();
+        }
         Matcher tcp = Tcp.SYNTAX.matcher(value);
         if (tcp.matches()) {
             String host = tcp.group(1) != null ? tcp.group(1) : tcp.group(2) != null ? tcp.group(2) : "localhost";
@@ -42,7 +50,7 @@ public sealed interface HealthCheck {
             return new Http(value);
         }
         throw new HaException(
-                "'" + value + "' is not a check; use tcp:PORT, tcp:HOST:PORT, http://HOST/PATH or exec:COMMAND");
+                "'" + value + "' is not a check; use tcp:PORT, tcp:HOST:PORT, http://HOST/PATH, exec:COMMAND or agent");
     }
 
     private static int requirePort(int port) {

@@ -46,6 +46,7 @@ public final class PropertyValues {
     /**
      * Returns the value as a {@link Section} holds it.
      *
+     * @param type empty for a resource whose type is not known yet
      * @throws HaException with the reason if the key cannot have this value
      */
     public static String check(String type, String key, String value) {
@@ -72,7 +73,19 @@ public final class PropertyValues {
                             resource.has(ResourceType.Trait.PAUSABLE),
                             "only a unit or a guest can be paused; use kill or reset"));
         }
+        if (key.equals(ResourceOption.CHECK.key()) && !type.isEmpty()) {
+            requireCheckFor(type, value);
+        }
         return value;
+    }
+
+    /** The section {@code guest} does not say whether it is that of a VM. */
+    private static void requireCheckFor(String type, String value) {
+        boolean mayBeVm = type.equals("guest") || type.equals(ResourceType.VM.word());
+        require(mayBeVm || !value.equals(HealthCheck.GuestAgent.WORD), "only a VM has a guest agent");
+        require(
+                !(mayBeVm || type.equals(ResourceType.CT.word())) || !value.matches("tcp:[0-9]+"),
+                "this would test the node, not the guest; use tcp:HOST:PORT with the guest's address");
     }
 
     private static Consumer<String> validator(Text text) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * Knows which properties of a resource can contain a password, and replaces them in the text of a file.
  *
- * <p>In {@code ha/quorate-resources.cfg}, which www-data can read, such a value is a reference: {@code private:ID} stands for the line in
+ * <p>In {@code ha/quorate-resources.cfg} and {@code ha/quorate.cfg}, which www-data can read, such a value is a reference: {@code private:ID} stands for the line in
  * {@code priv/ha-secrets/ID}. Neither a reference nor {@link #MASK} is a valid value in any release. So a manager that cannot resolve a
  * reference takes the section for damaged, and never runs the resource without the property.
  */

@@ -134,7 +134,7 @@ public enum SectionFormat {
             case "resource-affinity" -> List.of("comment", "disable");
             case "group" -> List.of("comment", "nofailback", "restricted");
             case "cluster" -> List.of("failover-time", "lease-in-vms", "lease-port");
-            case "guest" -> List.of(ServiceOptions.ON_ISOLATION);
+            case "guest" -> ResourceType.guestKeys();
             case "node" -> List.of("delay", "params", "password");
             case "device" -> List.of("delay", "params", "password", "with");
             default -> ResourceType.find(type).map(ResourceType::optionalKeys).orElse(List.of());

@@ -12,6 +12,7 @@ import org.quorate.ha.placement.NodeSelector;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.status.FailureReport;
+import org.quorate.ha.status.GuestReport;
 import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.NodeState;
@@ -64,6 +65,11 @@ final class ServiceSteps {
 
     private void run() {
         backoff.expire();
+        List<Long> reported = round.reports.of(entry.node).guest(sid).hangs();
+        if (!reported.isEmpty() || !entry.hangs.isEmpty()) {
+            entry.hangs = GuestReport.recentHangs(
+                    entry.hangs, reported, round.env.clock().epochSeconds());
+        }
         if (entry.runState == RunState.UNKNOWN && (result.isPresent() || entry.running)) {
             round.setRunState(entry, RunState.LRM);
         }

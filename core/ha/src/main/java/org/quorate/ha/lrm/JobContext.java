@@ -1,6 +1,7 @@
 package org.quorate.ha.lrm;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.ha.config.Resource;
@@ -17,6 +18,7 @@ import org.quorate.ha.status.ServiceState;
  * @param prerequisites the configured services that this one needs
  * @param dependents the managed services that need this one, in the order in which they are stopped
  * @param group the services that the start order connects with this one
+ * @param hungAtIo is present if the job is to restart a guest that still has this I/O number
  * @param findings is filled in by the worker
  */
 record JobContext(
@@ -26,6 +28,7 @@ record JobContext(
         List<String> dependents,
         Set<String> group,
         ServiceHealth.Plan plan,
+        OptionalLong hungAtIo,
         JobFindings findings) {
     static JobContext of(
             String sid,
@@ -33,6 +36,7 @@ record JobContext(
             ManagerStatus status,
             Resources resources,
             ServiceHealth.Plan plan,
+            OptionalLong hungAtIo,
             JobFindings findings) {
         StartOrder order = resources.order();
         ServiceEntry own = status.services.get(sid);
@@ -53,6 +57,13 @@ record JobContext(
                 })
                 .toList();
         return new JobContext(
-                own == null ? 0 : own.token, mayStart, prerequisites, dependents, order.group(sid), plan, findings);
+                own == null ? 0 : own.token,
+                mayStart,
+                prerequisites,
+                dependents,
+                order.group(sid),
+                plan,
+                hungAtIo,
+                findings);
     }
 }

@@ -2,6 +2,7 @@ package org.quorate.ha.lrm;
 
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** What a worker has to say beside its exit code. The LRM's thread reads it only after the worker has ended. */
 final class JobFindings {
@@ -10,6 +11,16 @@ final class JobFindings {
 
     /** The lock of the guest that no task holds, or empty. */
     String staleLock = "";
+
+    /** The last look at a guest that seemed to hang. */
+    @Nullable
+    GuestExamination examination;
+
+    /** Whether the job has tried to restart a guest that hung. */
+    boolean hasHung;
+
+    /** Whether the job has tried to start the service. */
+    boolean hasStarted;
 
     /** Whether the service runs, but has failed its check. */
     boolean isUnhealthy;

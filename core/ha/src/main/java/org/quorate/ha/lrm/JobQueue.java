@@ -27,7 +27,6 @@ import org.quorate.ha.config.Resources;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.ResourceDriver;
 import org.quorate.ha.spi.Workers;
-import org.quorate.ha.status.GuestReport;
 import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ServiceEntry;
@@ -88,7 +87,7 @@ final class JobQueue {
     private final SortedMap<String, JobResult> results = new TreeMap<>();
     private final Map<String, Integer> retries = new HashMap<>();
     private final Map<String, FailedQueries> failedQueries = new HashMap<>();
-    private final Map<String, String> staleLocks = new HashMap<>();
+    private final GuestMonitor guests;
     private final HealthMonitor health;
     private boolean hasNews;
     private boolean stopFailed;
@@ -99,6 +98,7 @@ final class JobQueue {
         this.workers = workers;
         agent = new ResourceAgent(env.node(), env.policy(), driver, env.log(), env.clock());
         health = new HealthMonitor(env, agent, workers);
+        guests = new GuestMonitor(env, driver, workers);
     }
 
     HealthMonitor health() {
@@ -107,6 +107,7 @@ final class JobQueue {
 
     /** Advances the health checks, and returns whether a host service has needed a round since {@link #beginRound}. */
     boolean poll() {
+        guests.poll(begun.keySet());
         hasNews |= health.poll(Stream.concat(waiting.values().stream(), begun.values().stream())
                 .map(slot -> slot.group)
                 .collect(Collectors.toSet()));
@@ -125,12 +126,8 @@ final class JobQueue {
         return new TreeMap<>(results);
     }
 
-    /** Returns what there is to say about the guests that this status gives to the node. */
-    SortedMap<String, GuestReport> guests(ManagerStatus status) {
-        staleLocks.keySet().retainAll(status.servicesOn(env.node()).keySet());
-        SortedMap<String, GuestReport> reports = new TreeMap<>();
-        staleLocks.forEach((sid, lock) -> reports.put(sid, new GuestReport(lock)));
-        return reports;
+    GuestMonitor guests() {
+        return guests;
     }
 
     boolean isEmpty() {
@@ -284,7 +281,14 @@ final class JobQueue {
             slot.plan = service.plan();
             slot.generation = service.generation();
         });
-        JobContext context = JobContext.of(slot.job.sid(), env.node(), status, resources, slot.plan, slot.findings);
+        JobContext context = JobContext.of(
+                slot.job.sid(),
+                env.node(),
+                status,
+                resources,
+                slot.plan,
+                guests.hungAtIo(slot.job.sid()),
+                slot.findings);
         slot.outcome = workers.begin(() -> agent.execute(slot.job, resource, context));
     }
 
@@ -305,6 +309,7 @@ final class JobQueue {
             stopFailed |= exitCode != JobResult.SUCCESS;
             return;
         }
+        guests.noteJob(sid, slot.findings);
         // Without a result, the next round tries again. Proxmox reports it, and its master then gives up a service that
         // still runs, because one query of its state has failed.
         boolean mayRepeat = exitCode == JobResult.NOT_EXECUTED
@@ -314,7 +319,6 @@ final class JobQueue {
             return;
         }
         failedQueries.remove(sid);
-        staleLocks.compute(sid, (_, _) -> slot.findings.staleLock.isEmpty() ? null : slot.findings.staleLock);
         ServiceHealth service = health.of(sid).orElse(null);
         if (job.state() != ServiceState.STARTED) {
             hasNews |= service != null && (job.state().isMove() || job.state() == ServiceState.REQUEST_STOP);

@@ -52,6 +52,7 @@ final class LocalServices {
     /** Notes that the guard has paused or killed the services. */
     void noteContainment() {
         queue.health().suspend();
+        queue.guests().suspend();
     }
 
     /** Returns the answers to the master's probes, as of the last {@link #blockForeignServices}. */
@@ -137,6 +138,7 @@ final class LocalServices {
         probes = new TreeMap<>();
         Resources configured = env.store().readResources();
         queue.health().follow(status, configured);
+        queue.guests().follow(status, configured);
         Collection<Resource> resources = configured.bySid().values();
         boolean suspended = status.disarm != null && status.disarm.ignoresServices();
         SortedSet<String> units = new TreeSet<>();

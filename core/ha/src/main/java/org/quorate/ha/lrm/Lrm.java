@@ -88,7 +88,7 @@ public final class Lrm implements LrmDaemon {
                 report,
                 queue.health().takeReport(),
                 LrmStatus.FEATURE_LEVEL,
-                queue.guests(status));
+                queue.guests().reports());
     }
 
     @Override

@@ -135,6 +135,9 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
     /** Deals with a service that runs. An unhealthy one is not stopped for good here, because no other node may be better. */
     private int supervise(Resource resource, JobContext context) {
         driver.retain(resource.sid());
+        if (context.hungAtIo().isPresent()) {
+            return restartIfHung(resource, context, context.hungAtIo().getAsLong());
+        }
         boolean restarts = context.plan() == ServiceHealth.Plan.RESTART;
         Optional<String> problem =
                 restarts || context.plan() == ServiceHealth.Plan.VERIFY ? driver.check(resource) : Optional.empty();
@@ -153,6 +156,29 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         }
         logFailedCheck(sid, problem.get());
         return failCheck(sid, context, problem.get());
+    }
+
+    /** Restarts a guest that still hangs. It would ignore a clean shutdown. If even the hard stop fails, it runs on under protection. */
+    private int restartIfHung(Resource resource, JobContext context, long io) {
+        String sid = resource.sid();
+        GuestExamination examination = GuestExamination.of(driver, resource, true, io);
+        context.findings().examination = examination;
+        if (!examination.activity().isStillSince(io)) {
+            return JobResult.SUCCESS;
+        }
+        context.findings().hasHung = true;
+        String text = sid + " is restarted on " + node + ", because it does no I/O, and its health check fails: "
+                + examination.problem();
+        log.warn(text);
+        log.event(new HaEvent(HaEvent.Kind.SERVICE_UNHEALTHY, sid, node, text));
+        if (stop(sid, "0", context) != JobResult.SUCCESS) {
+            return JobResult.SUCCESS;
+        }
+        int exitCode = start(resource, context);
+        if (exitCode == JobResult.SUCCESS) {
+            log.event(new HaEvent(HaEvent.Kind.SERVICE_STARTED, sid, node, sid + " runs again on " + node + "."));
+        }
+        return exitCode;
     }
 
     /** Deals with a service that does not run. An exit is counted before a later job starts the service again. */
@@ -197,6 +223,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
             return fail(context, "a service that depends on it could not be stopped");
         }
         log.info("starting service " + sid);
+        context.findings().hasStarted = true;
         String failure = FailureReport.EXITED + " right after its start";
         try {
             driver.start(sid, context.token());
@@ -209,7 +236,10 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
             }
             failure = "its start has failed: " + refused.getMessage();
         }
-        Optional<String> problem = resource.options().check() == null ? Optional.empty() : awaitReadiness(resource);
+        // The check of a guest never fails its start, because the brakes of GuestHealth would not apply.
+        Optional<String> problem = resource.options().check() == null || !ServiceIds.isHostService(sid)
+                ? Optional.empty()
+                : awaitReadiness(resource);
         if (!isUp(sid)) {
             log.warn("unable to start service " + sid);
             return fail(context, failure);

@@ -44,6 +44,15 @@ public interface ResourceDriver {
         return Optional.empty();
     }
 
+    /**
+     * Looks for a reason not to restart a guest that fails its check.
+     *
+     * @param formerIo the {@link GuestActivity#io} of the last look. The guest's storage is tested only if that has not changed.
+     */
+    default GuestActivity activity(Resource resource, long formerIo) {
+        return GuestActivity.braked("its I/O cannot be seen");
+    }
+
     /** Returns whether the last {@link #running} found only a part of the service, such as a mount. It needs a stop, but is not up. */
     default boolean isDegraded(String sid) {
         return false;

@@ -12,7 +12,7 @@ import org.quorate.ha.ServiceIds;
  */
 public record FailedMove(String target, long atSeconds, int count, String cause) {
     /** A failure is shown for at least this long. */
-    private static final long SHOWN_SECONDS = 600;
+    public static final long SHOWN_SECONDS = 600;
 
     private static final long DAY_SECONDS = 86_400;
 

@@ -50,6 +50,14 @@ final class Json {
         return array.valueStream().map(JsonNode::asText).toList();
     }
 
+    static List<Long> numbers(JsonNode array) {
+        return array.valueStream().map(JsonNode::asLong).toList();
+    }
+
+    static void putNumbers(ObjectNode object, String member, List<Long> numbers) {
+        numbers.forEach(number -> object.withArrayProperty(member).add(number));
+    }
+
     static void putTexts(ObjectNode object, String member, Collection<String> texts) {
         if (!texts.isEmpty()) {
             ArrayNode array = object.putArray(member);

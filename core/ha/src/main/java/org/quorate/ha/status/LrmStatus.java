@@ -27,8 +27,8 @@ public record LrmStatus(
         SortedMap<String, FailureReport> failures,
         int featureLevel,
         SortedMap<String, GuestReport> guests) {
-    /** The level of this release. 1 stands for version 4 of the HA files, and 2 for version 5. */
-    public static final int FEATURE_LEVEL = 2;
+    /** The level of this release. 1 stands for version 4 of the HA files, 2 for version 5, and 3 for the checks of guests. */
+    public static final int FEATURE_LEVEL = 3;
 
     /** Stands for a file that does not exist. */
     public static final LrmStatus MISSING = new LrmStatus(null, LrmMode.UNKNOWN, 0, Collections.emptySortedMap(), null);
@@ -63,6 +63,10 @@ public record LrmStatus(
     /** Returns whether the node's manager can read the secrets of resources from their private files. */
     public boolean knowsVersion5() {
         return featureLevel >= 2;
+    }
+
+    public boolean knowsGuestChecks() {
+        return featureLevel >= 3;
     }
 
     /** Returns the mode, which is {@code active} if the file has none. */

@@ -48,11 +48,14 @@ public final class LrmStatusJson {
     }
 
     private static GuestReport parseGuest(JsonNode json) {
-        return new GuestReport(json.path("stale_lock").asText());
+        return new GuestReport(
+                json.path("stale_lock").asText(), json.path("check").asText(), Json.numbers(json.path("hangs")));
     }
 
     private static void formatGuest(GuestReport guest, ObjectNode json) {
         Json.putUnlessEmpty(json, "stale_lock", guest.staleLock());
+        Json.putUnlessEmpty(json, "check", guest.check());
+        Json.putNumbers(json, "hangs", guest.hangs());
     }
 
     private static SortedMap<String, FailureReport> parseFailures(JsonNode json) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -64,6 +65,7 @@ public final class ManagerStatusJson {
         entry.isFailing = json.path("failing").asInt() != 0;
         entry.cleanups = json.path("cleanups").asInt();
         entry.restarts = json.path("restarts").asInt();
+        entry.hangs = Json.numbers(json.path("hangs"));
         JsonNode move = json.path("failed_move");
         if (move.isObject()) {
             entry.failedMove = new FailedMove(
@@ -93,14 +95,14 @@ public final class ManagerStatusJson {
                         "manager_status has the unknown state '" + value.asText() + "' for '" + owner + "'"));
     }
 
-    /** Returns the content of the file, in one line. The failed moves are left out if the file would be too large with them. */
+    /** Returns the content of the file, in one line. The failed moves and the hangs are left out if the file would be too large with them. */
     public static String format(ManagerStatus status) {
         ObjectNode root = toJson(status);
         String text = root.toString();
         if (text.getBytes(UTF_8).length <= Resources.MAX_STATUS_BYTES) {
             return text;
         }
-        root.path("service_status").forEach(entry -> ((ObjectNode) entry).remove("failed_move"));
+        root.path("service_status").forEach(entry -> ((ObjectNode) entry).remove(List.of("failed_move", "hangs")));
         return root.toString();
     }
 
@@ -169,6 +171,7 @@ public final class ManagerStatusJson {
         if (entry.restarts != 0) {
             json.put("restarts", entry.restarts);
         }
+        Json.putNumbers(json, "hangs", entry.hangs);
         FailedMove move = entry.failedMove;
         if (move != null) {
             json.putObject("failed_move")

@@ -58,6 +58,9 @@ public final class ServiceEntry {
     /** The last move, if it has failed. It ends when the service gets another node, at a cleanup, and after two days. */
     public @Nullable FailedMove failedMove;
 
+    /** The {@link GuestReport#hangs} of all nodes, so that their limit outlasts a move and the restart of an LRM. */
+    public List<Long> hangs = List.of();
+
     public ServiceEntry(ServiceState state, String node, String uid) {
         this.state = state;
         this.node = node;
@@ -78,6 +81,7 @@ public final class ServiceEntry {
         copy.cleanups = cleanups;
         copy.restarts = restarts;
         copy.failedMove = failedMove;
+        copy.hangs = hangs;
         return copy;
     }
 

@@ -105,7 +105,7 @@ public final class ConfigurationReader {
 
     /** Returns the content of a file with the secrets to which it refers. */
     String withSecrets(String path, String stored) {
-        if (!path.equals(SectionFormat.UNITS.path()) && !path.equals(SecretFiles.COPY)) {
+        if (!SecretFiles.FILES.contains(path) && !SecretFiles.COPIES.contains(path)) {
             return stored;
         }
         String text = ResourceSecrets.reveal(stored, contents);

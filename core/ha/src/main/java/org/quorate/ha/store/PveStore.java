@@ -92,7 +92,7 @@ public final class PveStore implements HaStore {
         copies = new LastGoodCopies(
                 configuration,
                 path -> configuration.withSecrets(path, text(path)),
-                (path, text) -> put(path, path.equals(SecretFiles.COPY) ? secrets.concealKnown(text) : text),
+                (path, text) -> put(path, SecretFiles.COPIES.contains(path) ? secrets.concealKnown(text) : text),
                 warnings);
     }
 
@@ -198,8 +198,9 @@ public final class PveStore implements HaStore {
     /** Writes a configuration file. The caller must have read it within the same {@link #locked}. */
     public void write(SectionFile file) {
         String text = file.text();
-        if (file.format() == SectionFormat.UNITS && (configuration.hasSeenSecrets() || ResourceSecrets.exposes(text))) {
-            secrets.write(text, () -> copies.noteWritten(file));
+        if (SecretFiles.FILES.contains(file.format().path())
+                && (configuration.hasSeenSecrets() || ResourceSecrets.exposes(text))) {
+            secrets.write(file.format().path(), text, () -> copies.noteWritten(file));
         } else {
             put(file.format().path(), text);
             copies.noteWritten(file);

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.ResourceSecrets;
 import org.quorate.ha.config.SectionFormat;
@@ -16,15 +17,21 @@ import org.quorate.ha.spi.HaClock;
 import org.quorate.ha.status.LrmStatus;
 
 /**
- * Keeps the {@link ResourceSecrets} of the file of host services, and of its last good copy, in files that only root can read. While a
- * node has a manager that cannot read those, the secrets are in the clear.
+ * Keeps the {@link ResourceSecrets} of the resources' files, and of their last good copies, in files that only root can read. While a
+ * node has a manager that cannot read those, the secrets of host services are in the clear. No such manager knows the checks of guests.
  *
  * <p>The file of a secret is written before the first reference to it, never changes, and is deleted after the last reference. So each
  * change takes effect with one atomic write, and a crash at any step leaves at most a file that nothing refers to.
  */
 final class SecretFiles {
     private static final String FILE = SectionFormat.UNITS.path();
-    static final String COPY = ConfigurationReader.lastGoodPath(FILE);
+    private static final String GUESTS = SectionFormat.OPTIONS.path();
+
+    /** The files that can have secrets. */
+    static final List<String> FILES = List.of(FILE, GUESTS);
+
+    static final List<String> COPIES =
+            FILES.stream().map(ConfigurationReader::lastGoodPath).toList();
 
     /** The package touches this file before a downgrade, because the older manager cannot report itself yet. */
     private static final String DOWNGRADE = "ha/downgrade";
@@ -83,35 +90,45 @@ final class SecretFiles {
 
     /** Returns whether {@link #move} would change something. A node that is not the master only helps an older master to its secrets. */
     boolean areMisplaced(boolean isMaster) {
-        List<String> texts = List.of(text(FILE), text(COPY));
-        return obstacle().isPresent()
-                ? texts.stream().anyMatch(text -> !reveal(text).equals(text))
-                : isMaster && texts.stream().anyMatch(ResourceSecrets::exposes);
+        return areMisplaced(FILE, obstacle().isEmpty(), isMaster) || areMisplaced(GUESTS, true, isMaster);
+    }
+
+    private boolean areMisplaced(String file, boolean isPrivate, boolean isMaster) {
+        return Stream.of(file, ConfigurationReader.lastGoodPath(file))
+                .map(this::text)
+                .anyMatch(text -> isPrivate
+                        ? isMaster && ResourceSecrets.exposes(text)
+                        : !reveal(text).equals(text));
     }
 
     /** Puts at least one secret where it belongs, and changes the meaning of no file. The caller must hold the lock. */
     void move() {
         Set<String> former = references();
         Optional<String> obstacle = obstacle();
-        finish(relocate(FILE, obstacle.isEmpty()), obstacle.isEmpty(), former);
+        for (String file : FILES) {
+            boolean isPrivate = file.equals(GUESTS) || obstacle.isEmpty();
+            relocate(file, isPrivate);
+            relocate(ConfigurationReader.lastGoodPath(file), isPrivate);
+        }
+        deleteDropped(former);
         obstacle.map(SecretFiles::exposure).ifPresent(warnings);
     }
 
-    /** Writes the file of host services, and then lets the caller update the copy. The caller must hold the lock. */
-    void write(String text, Runnable updateCopy) {
+    /** Writes one of the {@link #FILES}, and then lets the caller update the copy. The caller must hold the lock. */
+    void write(String file, String text, Runnable updateCopy) {
         Set<String> former = references();
         boolean isPrivate;
         try {
-            isPrivate = obstacle().isEmpty();
+            isPrivate = file.equals(GUESTS) || obstacle().isEmpty();
         } catch (HaException unknown) {
             // One node's damaged status must not keep anybody from stopping a service.
             warnings.accept("unable to find out whether all nodes can read private secrets - " + unknown.getMessage());
             isPrivate = !former.isEmpty();
         }
-        String placed = isPrivate ? conceal(text, text(FILE)) : text;
-        writer.accept(FILE, placed);
+        writer.accept(file, isPrivate ? conceal(text, text(file)) : text);
         updateCopy.run();
-        finish(placed, isPrivate, former);
+        relocate(ConfigurationReader.lastGoodPath(file), isPrivate);
+        deleteDropped(former);
     }
 
     /** Returns the text with references for the secrets that have one already. This needs no lock, because it writes nothing. */
@@ -124,15 +141,15 @@ final class SecretFiles {
     }
 
     /** Deletes only what this change has dropped. A section that an operator has cut out of the file may come back. */
-    private void finish(String file, boolean isPrivate, Set<String> former) {
-        ResourceSecrets.references(file + "\n" + relocate(COPY, isPrivate)).forEach(former::remove);
+    private void deleteDropped(Set<String> former) {
+        former.removeAll(references());
         long deadline = clock.monotonicMillis() + STEP_MILLIS;
         former.stream()
                 .takeWhile(_ -> clock.monotonicMillis() < deadline)
                 .forEach(reference -> files.delete(ResourceSecrets.pathOf(reference)));
     }
 
-    private String relocate(String path, boolean isPrivate) {
+    private void relocate(String path, boolean isPrivate) {
         String text = text(path);
         String placed = isPrivate ? conceal(text, text) : reveal(text);
         if (!placed.equals(text)) {
@@ -140,7 +157,6 @@ final class SecretFiles {
             HaException.require(text(path).equals(text), "/etc/pve/" + path + " has just been changed");
             writer.accept(path, placed);
         }
-        return placed;
     }
 
     /** Only a secret that the stored text exposes already may be left for the master's next round. */
@@ -176,7 +192,9 @@ final class SecretFiles {
     }
 
     private Set<String> references() {
-        return new TreeSet<>(ResourceSecrets.references(text(FILE) + "\n" + text(COPY)));
+        return new TreeSet<>(Stream.concat(FILES.stream(), COPIES.stream())
+                .flatMap(path -> ResourceSecrets.references(text(path)).stream())
+                .toList());
     }
 
     private String reveal(String text) {

@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,6 +33,7 @@ import org.quorate.ha.replay.InlineWorkers;
 import org.quorate.ha.spi.ClusterFileSystem;
 import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.GuardLink;
+import org.quorate.ha.spi.GuestActivity;
 import org.quorate.ha.spi.HaClock;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
@@ -69,6 +71,11 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
     public final Map<String, String> staleLocks = new HashMap<>();
     public int moves;
+
+    /** What the node sees of each guest that fails its check. */
+    public Supplier<GuestActivity> activity = () -> new GuestActivity("", 7);
+
+    public OptionalInt lastStopTimeout = OptionalInt.empty();
     public final Set<String> restarting = new HashSet<>();
     public boolean hasCarrier = true;
 
@@ -497,6 +504,11 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     }
 
     @Override
+    public GuestActivity activity(Resource resource, long formerIo) {
+        return activity.get();
+    }
+
+    @Override
     public boolean isDegraded(String sid) {
         return degraded.contains(sid);
     }
@@ -508,6 +520,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
     @Override
     public void stop(String sid, OptionalInt timeoutSeconds) {
+        lastStopTimeout = timeoutSeconds;
         if (!unstoppable.contains(sid)) {
             running.remove(sid);
         }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.ha.HaException;
+import org.quorate.ha.config.HealthCheck;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.ResourceSecrets;
@@ -26,6 +27,7 @@ import org.quorate.ha.spi.HaClock;
 /** The nodes n1 to n3 run this release. The absent n4 has the manager that a test gives it. */
 class SecretFilesTest {
     private static final String FILE = SectionFormat.UNITS.path();
+    private static final String COPY = ConfigurationReader.lastGoodPath(FILE);
     private static final String DB = "ocf:db";
     private static final String PLAIN =
             "# ours\nocf: db\n\tagent test:Db\n\tcheck exec:login hunter2\n\tparams word=hunter2\n\n";
@@ -48,7 +50,7 @@ class SecretFilesTest {
     }
 
     private String publicText() {
-        return text(FILE) + text(SecretFiles.COPY);
+        return text(FILE) + text(COPY);
     }
 
     private List<String> secretPaths() {
@@ -83,7 +85,7 @@ class SecretFilesTest {
         lastManagerOfN4HadLevel(1);
         cluster.run(60);
         assertThat(text(FILE)).isEqualTo(PLAIN);
-        assertThat(text(SecretFiles.COPY)).contains("hunter2");
+        assertThat(text(COPY)).contains("hunter2");
 
         cluster.afterWrite = () -> assertThat(db()).isEqualTo(defined);
         lastManagerOfN4HadLevel(2);
@@ -95,7 +97,7 @@ class SecretFilesTest {
         lastManagerOfN4HadLevel(1);
         cluster.run(30);
         assertThat(text(FILE)).isEqualTo(PLAIN);
-        assertThat(text(SecretFiles.COPY)).doesNotContain("private:");
+        assertThat(text(COPY)).doesNotContain("private:");
         assertThat(paths).map(this::text).containsOnly("");
         assertThat(cluster.log).anyMatch(line -> line.contains("www-data can read") && line.contains("'n4'"));
         assertThat(cluster.runningOn(DB)).hasSize(1);
@@ -151,7 +153,7 @@ class SecretFilesTest {
     @ValueSource(ints = {1, 2, 3, 4})
     void aMoveThatFailsAfterAnyWriteLosesNothingAndIsFinishedLater(int writes) {
         Resource defined = db();
-        cluster.write(SecretFiles.COPY, PLAIN);
+        cluster.write(COPY, PLAIN);
         int last = cluster.writes + writes;
         cluster.afterWrite = () -> HaException.require(cluster.writes != last, "the power has failed");
         assertThatThrownBy(() -> place(true)).hasMessage("the power has failed");
@@ -289,5 +291,28 @@ class SecretFilesTest {
         secretPaths().forEach(cluster.node("n1")::delete);
         assertThat(store.read(SectionFormat.UNITS).isIntact()).isFalse();
         assertThat(clock.sleptMillis).isZero();
+    }
+
+    @Test
+    void theCheckOfAGuestIsPrivateTooAndKeepsASecretThatItShares() {
+        String guests = SectionFormat.OPTIONS.path();
+        cluster.add("vm:100", "n1");
+        cluster.write(guests, "guest: 100\n\tcheck exec:login hunter2\n");
+        cluster.run(60);
+        assertThat(text(guests) + text(ConfigurationReader.lastGoodPath(guests)))
+                .doesNotContain("hunter2");
+
+        PveStore store = cluster.store();
+        store.write(store.read(SectionFormat.UNITS).without(DB));
+        lastManagerOfN4HadLevel(1);
+        cluster.run(30);
+        assertThat(store.readResources().bySid().get("vm:100"))
+                .extracting(resource -> resource.options().check())
+                .isEqualTo(new HealthCheck.Command("login hunter2"));
+
+        String secret =
+                ResourceSecrets.pathOf(ResourceSecrets.references(text(guests)).getFirst());
+        store.write(store.read(SectionFormat.OPTIONS).without("100"));
+        assertThat(cluster.read(secret)).isEmpty();
     }
 }

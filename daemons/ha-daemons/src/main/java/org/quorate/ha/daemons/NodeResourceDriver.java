@@ -16,6 +16,7 @@ import org.quorate.ha.config.Resource;
 import org.quorate.ha.daemons.address.AddressDriver;
 import org.quorate.ha.daemons.health.HealthChecks;
 import org.quorate.ha.daemons.ocf.OcfDriver;
+import org.quorate.ha.spi.GuestActivity;
 import org.quorate.ha.spi.ResourceDriver;
 
 /** Passes each service to the driver of its type, and adds the operator's health check to the driver's own. */
@@ -80,6 +81,11 @@ record NodeResourceDriver(ResourceDriver units, ResourceDriver addresses, Resour
     @Override
     public Optional<String> inspectLock(String sid) {
         return driverOf(sid).inspectLock(sid);
+    }
+
+    @Override
+    public GuestActivity activity(Resource resource, long formerIo) {
+        return driverOf(resource.sid()).activity(resource, formerIo);
     }
 
     @Override

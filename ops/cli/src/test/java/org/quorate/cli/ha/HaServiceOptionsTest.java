@@ -56,7 +56,11 @@ class HaServiceOptionsTest {
             add ocf:data | needs --agent
             add ocf:data --agent heartbeat:Missing | /usr/lib/ocf/resource.d/heartbeat/Missing is not an executable file
             add ocf:data --agent ../../bin:sh | is not the name of an agent
-            add vm:100 --check tcp:22 | only resources of the type systemd or ip or ocf have it
+            add vm:100 --check tcp:22 | this would test the node, not the guest
+            add vm:100 --check agent | is an older release, and does not know the checks of guests
+            add ct:200 --check agent | only a VM has a guest agent
+            set systemd:web.service --check agent | only a VM has a guest agent
+            add vm:100 --failure-timeout 5 | only resources of the type systemd or ip or ocf have it
             set systemd:web.service --interface eth0 | only resources of the type ip have it
             set systemd:web.service --check ping | is not a check
             set systemd:web.service --check-timeout 601 | from 1 to 600
@@ -260,5 +264,27 @@ class HaServiceOptionsTest {
                         "Its check is that http://localhost/up answers within 5 s.",
                         "If its node is isolated, the node is reset.\n",
                         "The start order keeps it together with " + DB);
+    }
+
+    @Test
+    void theCheckOfAGuestStaysOutOfProxmoxsFileAndItsBrakeIsShown() throws IOException {
+        for (String node : List.of("node1", "node2", "node3")) {
+            String path = "nodes/" + node + "/lrm_status";
+            cluster.write(path, cluster.read(path).replace("\"features\": 1", """
+                    "features": 3, "guests": {"vm:100": {"check": "it is not restarted, because it still does I/O"}}"""));
+        }
+        cluster.output("add vm:100 --check 'exec:login hunter2' --check-interval 30");
+        assertThat(cluster.read("ha/resources.cfg")).doesNotContain("check");
+        assertThat(cluster.read(OPTIONS)).contains("guest: 100\n\tcheck private:", "\tcheck-interval 30\n");
+        assertThat(cluster.output("config --type vm --json"))
+                .contains("\"check\":\"exec:login hunter2\",\"check_interval\":30");
+
+        cluster.output("set vm:100 --check agent");
+        ServiceEntry entry = new ServiceEntry(ServiceState.STARTED, "node1", "uid");
+        entry.hangs = List.of(HaFixture.NOW);
+        cluster.changeStatus(status -> status.services.put("vm:100", entry));
+        assertThat(cluster.output("status"))
+                .contains("was restarted once in the past hour", "because it still does I/O.");
+        assertThat(cluster.output("explain vm:100")).contains("its guest agent answers", "still does I/O");
     }
 }

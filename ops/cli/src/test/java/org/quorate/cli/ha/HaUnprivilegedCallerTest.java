@@ -162,5 +162,16 @@ class HaUnprivilegedCallerTest {
         assertThat(cluster.run("set ocf:data --check '" + check + "'").err()).isEmpty();
         assertThat(cluster.read(UNITS)).doesNotContain("hunter2");
         assertThat(cluster.output("config")).contains("check " + check, "params word=hunter2");
+
+        for (String node : List.of("node1", "node2", "node3")) {
+            String status = "nodes/" + node + "/lrm_status";
+            cluster.write(status, cluster.read(status).replace("\"features\": 2", "\"features\": 3"));
+        }
+        cluster.output("add vm:100 --check '" + check + "'");
+        Map<String, String> guest = Map.of("sid", "vm:100");
+        assertThat(run(HaRequest.LIST_RESOURCES, Map.of())
+                        + run(HaRequest.READ_RESOURCE, guest)
+                        + run(HaRequest.EXPLAIN, guest))
+                .doesNotContain("hunter2");
     }
 }

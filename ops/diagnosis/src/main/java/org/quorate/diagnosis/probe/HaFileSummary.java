@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -283,6 +284,7 @@ final class HaFileSummary {
         return switch (check) {
             case null -> "";
             case HealthCheck.Command _ -> "exec";
+            case HealthCheck.GuestAgent _ -> HealthCheck.GuestAgent.WORD;
             case HealthCheck.Tcp tcp -> "tcp:" + tcp.host() + ':' + tcp.port();
             case HealthCheck.Http http -> UnitLog.quote(http.url().replaceFirst("[?].*", ""));
         };
@@ -305,12 +307,26 @@ final class HaFileSummary {
                                 report.isBlocked()));
             }
         });
-        FailedMove move = entry == null ? null : entry.failedMove;
-        if (move != null && move.isShown(sid, Objects.requireNonNullElse(manager.timestamp, 0L))) {
-            failures.add(new HaServiceDetails.Failure(
-                    home, Math.max(1, move.count()), UnitLog.quote(move.describe()), false, false));
+        if (entry != null) {
+            ofEntry(sid, entry).ifPresent(failures::add);
         }
         return failures.stream().limit(MAX_REASONS).toList();
+    }
+
+    /** Returns the failing check of a guest, or else a recent restart after a hang, or else a failed move. */
+    private Optional<HaServiceDetails.Failure> ofEntry(String sid, ServiceEntry entry) {
+        long now = Objects.requireNonNullElse(manager.timestamp, 0L);
+        BiFunction<Integer, String, Optional<HaServiceDetails.Failure>> failure = (count, reason) -> Optional.of(
+                new HaServiceDetails.Failure(entry.node, Math.max(1, count), UnitLog.quote(reason), false, false));
+        String check = guest(sid, entry).check();
+        if (!check.isEmpty()) {
+            return failure.apply(entry.hangs.size(), check);
+        }
+        if (entry.hangs.stream().anyMatch(time -> Math.abs(now - time) < FailedMove.SHOWN_SECONDS)) {
+            return failure.apply(entry.hangs.size(), "it has hung, and was restarted");
+        }
+        FailedMove move = entry.failedMove;
+        return move != null && move.isShown(sid, now) ? failure.apply(move.count(), move.describe()) : Optional.empty();
     }
 
     private HaClusterState.Node node(String name, LrmStatus lrm) {

@@ -321,5 +321,9 @@ class HaFilesProbeTest {
                 .containsExactly(
                         new HaServiceDetails.Failure("a", 2, "its move to b has failed: " + cause, false, false));
         assertThat(service.details()).extracting(HaServiceDetails::staleLock).isEqualTo("backup");
+
+        write("nodes/a/lrm_status", "{\"quorate\": {\"guests\": {\"ct:201\": {\"check\": \"it hangs\"}}}}");
+        assertThat(read().orElseThrow().services().getFirst().failures())
+                .containsExactly(new HaServiceDetails.Failure("a", 1, "it hangs", false, false));
     }
 }

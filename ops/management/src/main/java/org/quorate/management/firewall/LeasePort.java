@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.ha.config.ClusterOptions;
+import org.quorate.ha.config.ResourceSecrets;
 import org.quorate.ha.config.SectionFormat;
 
 /** Finds the UDP port on which the guards of the HA manager exchange their heartbeats. */
@@ -28,7 +29,8 @@ public final class LeasePort {
             return FirewallPort.udp(ClusterOptions.DEFAULT_PORT);
         }
         List<String> warnings = new ArrayList<>();
-        ClusterOptions options = ClusterOptions.of(SectionFormat.OPTIONS.parse(text, warnings::add));
+        ClusterOptions options =
+                ClusterOptions.of(SectionFormat.OPTIONS.parse(ResourceSecrets.withoutReferences(text), warnings::add));
         if (!warnings.isEmpty()) {
             throw new IOException(warnings.getFirst().strip());
         }

@@ -134,9 +134,7 @@ final class HaParameters {
             case ValueSyntax.OneOf(List<String> words) when option.isProxmox() -> ParameterFormat.oneOf(words);
             case ValueSyntax.Text.GROUP -> ID;
             case ValueSyntax.Text.COMMENT -> ONE_LINE.upTo(PropertyValues.MAX_COMMENT_LENGTH);
-            default ->
-                ParameterFormat.explained(
-                        option.meaning(), propertyOf(option.types().getFirst().word(), option.key()));
+            default -> ParameterFormat.explained(option.meaning(), propertyOf("", option.key()));
         };
     }
 

@@ -267,7 +267,7 @@ public record HaStatusEntries(HaSnapshot snapshot) {
                 .toList();
     }
 
-    /** Returns the sentences about failed moves and stale locks of all services. */
+    /** Returns the sentences about the failed moves, hangs and stale locks of all services. */
     public List<String> notices() {
         return snapshot.status().services.keySet().stream()
                 .flatMap(sid -> notices(sid).stream())
@@ -282,8 +282,18 @@ public record HaStatusEntries(HaSnapshot snapshot) {
                 notices.add(sid + " stays on " + entry.node + ", because " + move.describe()
                         + (move.cause().isEmpty() ? "; see 'journalctl -u quorate-ha' on " + entry.node : "") + '.');
             }
-            String lock = snapshot.lrm(entry.node).guest(sid).staleLock();
-            if (!lock.isEmpty() && FencingAdvice.isReporting(snapshot, entry.node)) {
+            GuestReport guest = FencingAdvice.isReporting(snapshot, entry.node)
+                    ? snapshot.lrm(entry.node).guest(sid)
+                    : GuestReport.NONE;
+            if (!entry.hangs.isEmpty()) {
+                notices.add(sid + " has hung, and was restarted "
+                        + (entry.hangs.size() == 1 ? "once" : entry.hangs.size() + " times") + " in the past hour.");
+            }
+            if (!guest.check().isEmpty()) {
+                notices.add(sid + " seems to hang: " + guest.check() + '.');
+            }
+            String lock = guest.staleLock();
+            if (!lock.isEmpty()) {
                 notices.add(sid + " has the lock '" + lock
                         + "', which no task holds, so its backups and migrations fail. Run '"
                         + GuestReport.unlockCommand(sid) + "' on " + entry.node + '.');

@@ -80,6 +80,7 @@ record OptionsExplanation(HaSnapshot snapshot, Resource resource) {
     private static String condition(HealthCheck check, boolean showsSecrets) {
         return switch (check) {
             case HealthCheck.Command command -> (showsSecrets ? "'" + command.line() + "'" : "a command") + " succeeds";
+            case HealthCheck.GuestAgent _ -> "its guest agent answers";
             case HealthCheck.Tcp tcp -> "port " + tcp.port() + " of " + tcp.host() + " accepts a connection";
             case HealthCheck.Http http ->
                 (showsSecrets || !ResourceSecrets.isSecret("check", http.url()) ? http.url() : "a URL") + " answers";

@@ -62,16 +62,14 @@ record ResourceOperations(HaFiles files, HaHost host) {
     private ObjectNode json(SectionFile file, Section section, SectionFile groups, Map<String, Section> guestOptions) {
         Section shown = groups.sections().isEmpty() ? section.without("group") : section;
         ObjectNode json = Sections.json(file, shown, "sid");
-        shown.properties().forEach((key, value) -> {
-            if (!files.isRoot && ResourceSecrets.isSecret(key, value)) {
+        if (file.format() == SectionFormat.RESOURCES) {
+            Sections.putProperties(
+                    json, file, guestOptions.getOrDefault(section.id(), Section.of(GUEST, section.id())));
+        }
+        for (String key : ResourceSecrets.KEYS) {
+            if (!files.isRoot && ResourceSecrets.isSecret(key, json.path(key).asText())) {
                 json.put(key, ResourceSecrets.MASK);
             }
-        });
-        if (file.format() == SectionFormat.RESOURCES) {
-            guestOptions
-                    .getOrDefault(section.id(), Section.of(GUEST, section.id()))
-                    .properties()
-                    .forEach(json::put);
         }
         shown.get("group")
                 .filter(group -> groups.get(group).isEmpty())

@@ -64,6 +64,11 @@ final class Sections {
     static ObjectNode json(SectionFile file, Section section, String keyName) {
         ObjectNode json =
                 ApiJson.object().put(keyName, file.format().key(section)).put("type", section.type());
+        putProperties(json, file, section);
+        return json.put("digest", file.digest());
+    }
+
+    static void putProperties(ObjectNode json, SectionFile file, Section section) {
         section.properties().forEach((key, value) -> {
             switch (PropertyValues.syntax(section.type(), key)) {
                 case ValueSyntax.Flag _, ValueSyntax.Count _, ValueSyntax.Range _ ->
@@ -72,6 +77,5 @@ final class Sections {
                     json.put(key, file.format() == SectionFormat.RULES ? PropertyValues.normalize(key, value) : value);
             }
         });
-        return json.put("digest", file.digest());
     }
 }

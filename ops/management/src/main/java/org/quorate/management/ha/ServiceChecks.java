@@ -18,6 +18,8 @@ import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.config.ServiceOptions;
+import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.management.OperationException;
@@ -75,6 +77,9 @@ record ServiceChecks(HaFiles files, HaHost host) {
         }
         if (!given.isEmpty()) {
             requireCurrentManagers("the property '" + given.getFirst() + "'");
+        }
+        if (!ServiceIds.isHostService(sid) && !given.stream().allMatch(ServiceOptions.ON_ISOLATION::equals)) {
+            files.requireManagers("the checks of guests", LrmStatus::knowsGuestChecks);
         }
         files.requireKnownProperties(parameters);
         new PauseStorageCheck(files, host).check(sid, parameters);

@@ -1,6 +1,7 @@
 package org.quorate.ha.daemons.guest;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,14 +17,18 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.HealthCheck;
+import org.quorate.ha.config.Resource;
 import org.quorate.ha.daemons.guest.GuestProcesses.Qemu;
 import org.quorate.ha.spi.ClusterFileSystem;
+import org.quorate.ha.spi.GuestActivity;
 import org.quorate.ha.spi.ResourceDriver;
 
 /** Runs the resources of the types {@code vm} and {@code ct} on a node of Proxmox VE (spec 75 §11.2). */
 public final class GuestDriver implements ResourceDriver {
     private static final int DEFAULT_STOP_SECONDS = 60;
     private static final Duration RECEIVER_EXIT_TIME = Duration.ofSeconds(30);
+    private static final Duration VOLUME_READ_TIME = Duration.ofSeconds(20);
     private static final Duration POLL_TIME = Duration.ofMillis(50);
 
     /** How long the target of a migration that the master does not know of may wait for the VM's file, and then for its unlocking. */
@@ -36,6 +41,7 @@ public final class GuestDriver implements ResourceDriver {
     private final String node;
     private final GuestFiles files;
     private final IdleQemus idleQemus;
+    private final RestartBrakes brakes;
     private final IncomingMigrations arrivals = new IncomingMigrations();
     private final ProxmoxPerl perl;
     private final GuestProcesses processes;
@@ -65,6 +71,7 @@ public final class GuestDriver implements ResourceDriver {
         this.nanoTime = nanoTime;
         this.log = log;
         idleQemus = new IdleQemus(this.files, perl, processes, log);
+        brakes = new RestartBrakes(this.files, perl, processes, new GuestVolumes(perl, VOLUME_READ_TIME), Path.of("/"));
     }
 
     @Override
@@ -110,6 +117,24 @@ public final class GuestDriver implements ResourceDriver {
         } catch (IOException e) {
             throw failure("start", sid, e);
         }
+    }
+
+    @Override
+    public Optional<String> check(Resource resource) {
+        return asksAgent(resource)
+                ? GuestAgent.ping(
+                        processes.agentSocket(id(resource.sid())),
+                        Duration.ofSeconds(resource.options().checkSeconds()))
+                : Optional.empty();
+    }
+
+    @Override
+    public GuestActivity activity(Resource resource, long formerIo) {
+        return brakes.examine(resource.sid(), asksAgent(resource), formerIo);
+    }
+
+    private static boolean asksAgent(Resource resource) {
+        return resource.options().check() instanceof HealthCheck.GuestAgent;
     }
 
     /** Finishes a migration whose source has died after it moved the VM's file here. Nothing else would resume or unlock the VM. */

@@ -63,6 +63,11 @@ final class GuestProcesses {
         return isOwn ? Optional.of(new Qemu(Long.parseLong(pid), words.contains("-incoming"))) : Optional.empty();
     }
 
+    /** Returns the socket on which QEMU offers the channel to the VM's guest agent. */
+    Path agentSocket(String id) {
+        return pidFiles.resolve(id + ".qga");
+    }
+
     /** Returns the ids of all running containers. */
     Set<String> containers() throws IOException {
         return LxcContainers.running();

@@ -81,6 +81,17 @@ public final class ProxmoxPerl {
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
     }
 
+    /** QEMU's own status of a VM, and the number of reads, writes and flushes that its drives have completed. */
+    record QemuActivity(String status, long operations) {}
+
+    QemuActivity qemuActivity(String id) throws IOException {
+        String[] words = query(List.of("activity", id), "", STATUS_TIME).split(" ", -1);
+        if (words.length != 2 || !words[1].matches("[0-9]{1,18}")) {
+            throw new IOException("QEMU has reported no statistics");
+        }
+        return new QemuActivity(words[0], Long.parseLong(words[1]));
+    }
+
     /** Lets a paused VM continue, whatever lock it has. */
     void resume(String id) throws IOException {
         query(List.of("resume", id), "", STATUS_TIME);

@@ -19,6 +19,8 @@ public final class HealthChecks {
     public static Optional<String> run(HealthCheck check, Duration timeout) {
         return switch (check) {
             case HealthCheck.Command command -> runCommand(command, timeout);
+            // The driver of guests runs this one, because it knows the agent's socket.
+            case HealthCheck.GuestAgent _ -> Optional.empty();
             case HealthCheck.Tcp tcp -> new SocketCheck(tcp.host(), tcp.port()).run(_ -> {}, timeout);
             case HealthCheck.Http http -> {
                 HttpGet get = new HttpGet(uriOf(http));

@@ -4,6 +4,8 @@
 #   migrate TYPE NODE ID TARGET ONLINE
 #   kill    TYPE NODE ID                  a hard stop that ignores the lock, and does not need the guest's file
 #   state   ID...                         prints the id and QEMU's own status of each VM that answers
+#   activity ID                           prints QEMU's own status, and the number of operations that the VM's drives have completed
+#   read    VOLUME...                     fails unless each volume or path can be read; it may hang instead
 #   resume  ID                            lets a paused VM continue, and ignores the lock
 #   notify  HOST                          reads the data of the template 'fencing' from standard input, as JSON
 use strict;
@@ -107,12 +109,38 @@ sub guest_task {
     await_task($module->$handler(\%parameters));
 }
 
+sub print_activity {
+    my ($id) = @_;
+    load('PVE::QemuServer::Monitor');
+    my $operations = 0;
+    for my $drive (@{ PVE::QemuServer::Monitor::mon_cmd($id, 'query-blockstats') }) {
+        $operations += $drive->{stats}{"${_}_operations"} // 0 for qw(rd wr flush unmap);
+    }
+    print PVE::QemuServer::Monitor::mon_cmd($id, 'query-status')->{status}, " $operations\n";
+}
+
+# The reads bypass the page cache, and are spread over the image, because Ceph may have lost only some of its objects.
+# The last line of the output becomes public, and so names the volume, but not its path, which can have a password.
+sub read_volumes {
+    load($_) for qw(PVE::Cluster PVE::Storage);
+    PVE::Cluster::cfs_update();
+    for my $volume (@_) {
+        my $path = $volume =~ m{^/} ? $volume : PVE::Storage::path(PVE::Storage::config(), $volume);
+        my @command = -d $path ? qw(stat --file-system) : qw(qemu-img bench -f raw -U -t none -d 8 -c 256 -s 512 -S 1028M);
+        system(@command, '--', $path) == 0 or die "$volume cannot be read\n";
+    }
+}
+
 my ($operation, @arguments) = @ARGV;
 if ($operation eq 'state') {
     load('PVE::QemuServer::Monitor');
     for my $id (@arguments) {
         eval { print "$id ", PVE::QemuServer::Monitor::mon_cmd($id, 'query-status')->{status}, "\n" } or warn $@;
     }
+} elsif ($operation eq 'activity') {
+    print_activity(@arguments);
+} elsif ($operation eq 'read') {
+    read_volumes(@arguments);
 } elsif ($operation eq 'resume') {
     load('PVE::QemuServer::Monitor');
     PVE::QemuServer::Monitor::mon_cmd($arguments[0], 'cont');

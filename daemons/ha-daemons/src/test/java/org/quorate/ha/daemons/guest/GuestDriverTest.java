@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -15,15 +16,21 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.ha.HaException;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.Section;
 import org.quorate.ha.daemons.linux.LinuxMountPoint;
+import org.quorate.ha.spi.GuestActivity;
 import org.quorate.ha.store.PveMount;
 import org.quorate.ha.store.PveStore;
 import org.quorate.posix.process.UnixAccounts;
 
 /** Runs the real script against modules that stand in for Proxmox's, with real processes. */
 @SuppressWarnings("NullAway.Init") // The fields are set before each test.
+@Timeout(300)
 class GuestDriverTest {
     /** The driver sees all processes of the machine, so the id must be that of no real guest and of no other test run. */
     private static final String ID =
@@ -435,6 +442,113 @@ class GuestDriverTest {
         assertThat(receiver.waitFor()).isEqualTo(128 + 9);
         assertThat(root.resolve("rolled-back")).doesNotExist();
         assertThat(other.isAlive()).isTrue();
+    }
+
+    private static Resource checked(String sid, String check) {
+        return Resource.of(
+                Section.of(ServiceIds.type(sid), ID).with("check", check).with("check-timeout", "1"), "a");
+    }
+
+    /** Sends a command to the monitor of the real QEMU. */
+    private void monitor(String command) throws Exception {
+        Process client = helper("monitor", """
+                use IO::Socket::UNIX; my $qmp = IO::Socket::UNIX->new(Peer => 'run/qemu-server/%s.qmp') or die;
+                print $qmp q({"execute": "qmp_capabilities"} {"execute": "human-monitor-command", "arguments": {"command-line": "%s"}});
+                my $answers = 0; $answers += <$qmp> =~ /return/ while $answers < 2; print $/""".formatted(ID, command));
+        assertThat(client.waitFor()).isZero();
+    }
+
+    /** Returns the first look without a brake, since any process may be in an uninterruptible sleep for a moment. */
+    private GuestActivity calmActivity(Resource resource, long formerIo) {
+        GuestActivity activity = driver.activity(resource, formerIo);
+        return activity.brake().contains("waits for the kernel") ? calmActivity(resource, formerIo) : activity;
+    }
+
+    @Test
+    void theBrakesHoldARealQemuThatIsPausedLockedWritingOrWithoutStorage() throws Exception {
+        assumeTrue(
+                Files.exists(Path.of("/usr/bin", "qemu-system-x86_64")) && Files.exists(Path.of("/usr/bin/qemu-io")));
+        Path disk = Files.write(
+                Files.createDirectories(root.resolve("mnt/pve/nas")).resolve("disk.raw"), new byte[3 << 20]);
+        String text = "tags: real\nscsi0: nas:disk.raw,size=3M\nide2: none,media=cdrom\n";
+        // No firmware reads from this drive, because it has no device.
+        configure(
+                VM,
+                text + "args: -m 16 -drive if=none,id=d,format=raw,file=" + disk
+                        + " -chardev socket,id=qga0,server=on,wait=off,path=" + processes.agentSocket(ID)
+                        + " -device virtio-serial -device virtserialport,chardev=qga0,name=org.qemu.guest_agent.0\n");
+        driver.start(VM);
+        Resource vm = checked(VM, "agent");
+        for (int i = 0; i < 4; i++) {
+            assertThat(driver.check(vm)).get().asString().startsWith("the guest agent does not answer");
+        }
+        long io = calmActivity(vm, GuestActivity.UNKNOWN_IO).io();
+        assertThat(calmActivity(vm, io)).isEqualTo(new GuestActivity("", io));
+
+        monitor("qemu-io d \\\"aio_write 0 512\\\"");
+        monitor("stop");
+        assertThat(driver.activity(vm, io).brake()).isEqualTo("QEMU has the status 'paused'");
+        monitor("cont");
+        long later = calmActivity(vm, io).io();
+        assertThat(later).isGreaterThan(io);
+
+        Files.delete(disk);
+        assertThat(calmActivity(vm, later).brake())
+                .isEqualTo("its storage is unreachable: nas:disk.raw cannot be read");
+        task("vzdump");
+        assertThat(driver.activity(vm, later).brake()).contains("a task");
+        configure(VM, "lock: backup\n" + text);
+        assertThat(driver.activity(vm, later).brake()).isEqualTo("it has the lock 'backup'");
+    }
+
+    @Test
+    void onlyTheAnswerToThisPingCountsAndAVmWithoutAnAgentIsNotJudged() throws IOException {
+        qemu("", "");
+        assertFails(() -> driver.check(checked(VM, "agent")), "enable the guest agent");
+        helper("agent", """
+                use IO::Socket::UNIX; $SIG{PIPE} = 'IGNORE';
+                my $server = IO::Socket::UNIX->new(Local => 'run/qemu-server/%s.qga', Listen => 5) or die; print $/;
+                my $late = $server->accept; my ($old) = <$late> =~ /(\\d+)/; print $late qq({"return": ${old}0}\\n);
+                my $next = $server->accept; my ($id) = <$next> =~ /(\\d+)/;
+                print $next 'x' x 9000, qq({"return": $old}\\n\\xff{"return": $id}\\n); sleep 60""".formatted(ID));
+        assertThat(driver.check(checked(VM, "agent"))).isPresent();
+        assertThat(GuestAgent.ping(processes.agentSocket(ID), Duration.ofMinutes(1)))
+                .isEmpty();
+    }
+
+    @Test
+    void aContainerIsJudgedByItsProcessesAndAHangingReadIsNotRepeated() throws Exception {
+        Path group = Files.createDirectories(root.resolve("sys/fs/cgroup/lxc/" + ID));
+        Path thread = Files.createDirectories(root.resolve("proc/7/task/8"));
+        Files.writeString(group.resolve("cgroup.events"), "frozen 0\n");
+        Files.writeString(group.resolve("cgroup.procs"), "7\n9\n");
+        Files.writeString(thread.resolve("stat"), "8 (a) D b) S 1\n");
+        Files.writeString(
+                root.resolve("proc/7/io"), "rchar: 900\nread_bytes: 10\nwrite_bytes: 5\ncancelled_write_bytes: 1\n");
+        configure(CT, "rootfs: size=8G,volume=" + root + "\n[old]\nmp0: /gone,mp=/a\n");
+        // This module stands for a mount that hangs until the file is there.
+        Path hanging = Files.createDirectories(root.resolve("hanging/PVE"));
+        Files.writeString(hanging.resolve("Storage.pm"), "1;");
+        Files.writeString(
+                hanging.resolve("Cluster.pm"),
+                "sub PVE::Cluster::cfs_update { for (1 .. 60) { -e '" + root + "/back' or sleep 1 } } 1;");
+        GuestFiles files = new GuestFiles("a", new PveMount(new LinuxMountPoint(root.resolve("etc/pve"))));
+        ProxmoxPerl perl = new ProxmoxPerl(modules);
+        RestartBrakes brakes =
+                new RestartBrakes(files, perl, processes, new GuestVolumes(perl, Duration.ofMinutes(1)), root);
+        assertThat(brakes.examine(CT, false, 15)).isEqualTo(new GuestActivity("", 15));
+        Files.writeString(thread.resolve("stat"), "8 (a) D 1\n");
+        assertThat(brakes.examine(CT, false, 15).brake()).startsWith("its process 7 waits");
+        Files.writeString(group.resolve("cgroup.events"), "frozen 1\n");
+        assertThat(brakes.examine(CT, false, 15).brake()).isEqualTo("it is paused");
+
+        GuestVolumes volumes = new GuestVolumes(new ProxmoxPerl(root.resolve("hanging")), Duration.ofSeconds(1));
+        assertThat(volumes.problem(CT, "")).contains("a read has not ended within 1 s");
+        assertThat(volumes.problem(CT, "")).contains("an earlier read still hangs");
+        Files.createFile(root.resolve("back"));
+        while (volumes.problem(CT, "").isPresent()) {
+            Thread.sleep(50);
+        }
     }
 
     @Test
