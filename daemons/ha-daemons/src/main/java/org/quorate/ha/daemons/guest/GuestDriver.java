@@ -174,21 +174,17 @@ public final class GuestDriver implements ResourceDriver {
         }
     }
 
-    /** The lock of a VM that no longer executes stays until its next start, because nothing else marks its QEMU as a leftover. */
+    /**
+     * The lock stays while QEMU is the source of a migration, which goes on after its task was killed. When that completes, nothing but
+     * the lock marks the process as one that no longer executes the guest.
+     */
     private void removeMigrationLock(String sid) throws IOException {
         String file = files.read(sid).orElse("");
-        if (GuestFiles.lockIn(file).equals("migrate") && isStale(sid, "migrate") && executesOrIsOff(sid)) {
+        if (GuestFiles.lockIn(file).equals("migrate")
+                && isStale(sid, "migrate")
+                && !(isVm(sid) && processes.qemu(id(sid)).isPresent() && perl.isMigrationSource(id(sid)))) {
             unlock(sid, file);
         }
-    }
-
-    private boolean executesOrIsOff(String sid) throws IOException {
-        String id = id(sid);
-        return !isVm(sid)
-                || processes.qemu(id).isEmpty()
-                || !perl.qemuStatuses(Set.of(id))
-                        .getOrDefault(id, "postmigrate")
-                        .equals("postmigrate");
     }
 
     /** Returns whether no task can hold this lock. The task that has just migrated a running VM here is on another node. */

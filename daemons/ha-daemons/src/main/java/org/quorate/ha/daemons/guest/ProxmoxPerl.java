@@ -81,6 +81,12 @@ public final class ProxmoxPerl {
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
     }
 
+    /** Returns whether QEMU is sending the VM to another node, or has done so. */
+    boolean isMigrationSource(String id) throws IOException {
+        return !query(List.of("migration", id), "", STATUS_TIME)
+                .matches("(none|failed|cancelled|completed) (?!postmigrate)\\S+");
+    }
+
     /** QEMU's own status of a VM, and the number of reads, writes and flushes that its drives have completed. */
     record QemuActivity(String status, long operations) {}
 

@@ -4,6 +4,7 @@
 #   migrate TYPE NODE ID TARGET ONLINE
 #   kill    TYPE NODE ID                  a hard stop that ignores the lock, and does not need the guest's file
 #   state   ID...                         prints the id and QEMU's own status of each VM that answers
+#   migration ID                          prints the status of QEMU's last migration, and then its own
 #   activity ID                           prints QEMU's own status, and the number of operations that the VM's drives have completed
 #   read    VOLUME...                     fails unless each volume or path can be read; it may hang instead
 #   resume  ID                            lets a paused VM continue, and ignores the lock
@@ -137,6 +138,9 @@ if ($operation eq 'state') {
     for my $id (@arguments) {
         eval { print "$id ", PVE::QemuServer::Monitor::mon_cmd($id, 'query-status')->{status}, "\n" } or warn $@;
     }
+} elsif ($operation eq 'migration') {
+    load('PVE::QemuServer::Monitor');
+    print PVE::QemuServer::Monitor::mon_cmd($arguments[0], $_)->{status} // 'none', ' ' for qw(query-migrate query-status);
 } elsif ($operation eq 'activity') {
     print_activity(@arguments);
 } elsif ($operation eq 'read') {

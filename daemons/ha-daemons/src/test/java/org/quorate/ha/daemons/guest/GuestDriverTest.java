@@ -221,6 +221,13 @@ class GuestDriverTest {
     }
 
     @Test
+    void aMigrationThatOutlivesItsTaskKeepsItsLock() throws IOException {
+        qemu("-migration active", "lock: migrate\n");
+        assertThat(driver.inspectLock(VM)).contains("migrate");
+        assertThat(file(VM, "a")).hasContent("lock: migrate\n");
+    }
+
+    @Test
     void theLockOfAnEarlierMigrationDoesNotRefuseTheNext() throws IOException {
         qemu("", "lock: migrate\n");
         assertFails(() -> driver.move(VM, "b", true), "online migrate failure");
@@ -495,6 +502,8 @@ class GuestDriverTest {
         Files.delete(disk);
         assertThat(calmActivity(vm, later).brake())
                 .isEqualTo("its storage is unreachable: nas:disk.raw cannot be read");
+        configure(VM, "lock: migrate\n" + text);
+        assertThat(driver.inspectLock(VM)).isEmpty();
         task("vzdump");
         assertThat(driver.activity(vm, later).brake()).contains("a task");
         configure(VM, "lock: backup\n" + text);
