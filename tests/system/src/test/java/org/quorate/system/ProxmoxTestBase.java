@@ -152,7 +152,11 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
         assertOneCluster(one, two, three);
         one.await("quorate doctor --cluster | grep -A 12 'pvhp3.* still runs Proxmox.s corosync' | grep " + RESTART);
 
+        // The stand-in for pveproxy completes no handshake, so the doctor could not verify the nodes.
+        room.all().forEach(machine -> machine.output("systemctl stop pveproxy"));
+        one.await("quorate rolling restart --dry-run --nodes pvhp3");
         one.output("quorate rolling restart --yes --nodes pvhp3");
+        room.all().forEach(machine -> machine.output("systemctl start pveproxy"));
 
         three.output(RUNS_QUORATE);
         assertThat(one.run("quorate doctor --cluster").stdout())
