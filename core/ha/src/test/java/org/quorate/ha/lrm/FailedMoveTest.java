@@ -103,15 +103,17 @@ final class FailedMoveTest {
     }
 
     @Test
-    void repeatedCommandsLetTheContainerStartInBetween() {
+    void aCommandWaitsUntilTheContainerHasStartedAgain() {
         start(CT);
-        source().starts = 0;
-        for (int i = 0; i < 100; i++) {
-            command("relocate " + CT + " n3");
-            cluster.run(3);
-        }
-        cluster.run(40);
-        assertThat(source().starts).isEqualTo(source().moves).isGreaterThan(3);
+        command("relocate " + CT + " n3");
+        cluster.runUntil(() -> source().moves == 1);
+        source().isLrmStalled = true;
+        cluster.runUntil(() -> cluster.stateOf(CT) == ServiceState.STARTED);
+        command("relocate " + CT + " n3");
+        cluster.run(20);
+        source().isLrmStalled = false;
+        cluster.runUntil(() -> source().moves == 2);
+        assertThat(source().starts).isEqualTo(2);
     }
 
     @ParameterizedTest
