@@ -358,6 +358,9 @@ final class Master {
                         .info("removing stale service '" + sid + "' ("
                                 + (resource == null ? "no config" : "ignored state requested") + ")");
                 status.services.remove(sid);
+                if (resource == null && !ServiceIds.isHostService(sid)) {
+                    env.store().dropCheck(sid);
+                }
             }
         }
     }

@@ -13,14 +13,18 @@ import org.quorate.ha.status.ServiceState;
  * down and then refuses to migrate is never started.
  */
 record MoveBackoff(Round round, String sid, ServiceEntry entry) {
-    /** Records the failure of the move that the entry still describes. */
+    /**
+     * Records the failure of the move that the entry still describes. A container that refuses its stop, as during a backup, is not held:
+     * it would miss the end of the backup, and a shutdown that left it to the failover would end in a reset.
+     */
     void noteFailure() {
         if (round.env.policy().backsOffFailedMoves()) {
             JobResult result = round.reports.of(entry.node).results().get(entry.uid);
+            int count = entry.failedMove == null ? 1 : entry.failedMove.count() + 1;
             entry.failedMove = new FailedMove(
                     Objects.requireNonNullElse(entry.target, ""),
                     now(),
-                    entry.failedMove == null ? 1 : entry.failedMove.count() + 1,
+                    result != null && result.exitCode() == JobResult.NOT_STOPPED ? 0 : count,
                     result == null ? "" : result.cause());
         }
     }

@@ -15,6 +15,7 @@ import org.quorate.ha.spi.HaClock;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.ResourceDriver;
+import org.quorate.ha.status.FailedMove;
 import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.ServiceState;
@@ -321,9 +322,12 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         boolean moved = ServiceIds.isHostService(sid)
                 ? stopInOrder(sid, null, context) == JobResult.SUCCESS
                 : attempt(sid, context, () -> driver.move(sid, target, job.state() == ServiceState.MIGRATE));
-        if (!moved) {
-            log.error("service " + sid + " not moved (migration error)");
+        if (moved) {
+            return JobResult.SUCCESS;
         }
-        return moved ? JobResult.SUCCESS : JobResult.FAILURE;
+        log.error("service " + sid + " not moved (migration error)");
+        return policy.backsOffFailedMoves() && FailedMove.interrupts(sid) && runs(sid)
+                ? JobResult.NOT_STOPPED
+                : JobResult.FAILURE;
     }
 }

@@ -129,6 +129,9 @@ public interface HaStore {
     /** Sets the resource's requested state to {@code stopped}. */
     void requestStopped(String sid);
 
+    /** Deletes the check of a guest that is no longer a resource. Proxmox's tools leave it, for the next guest with that number. */
+    void dropCheck(String sid);
+
     /** Adds the rules that the groups imply to rules.cfg. */
     void addRulesOf(Groups groups);
 

@@ -7,7 +7,7 @@ import org.quorate.ha.ServiceIds;
  * The last move of a service, which has failed and has left it on its node.
  *
  * @param atSeconds when the master learned of it, in seconds since 1970 on the master's clock
- * @param count the failures in a row, which set the back-off; 0 if a new maintenance has ended that
+ * @param count the failures in a row, which set the back-off; 0 if there is none
  * @param cause the driver's error, with the id of Proxmox's task if there was one; empty if the LRM has given none
  */
 public record FailedMove(String target, long atSeconds, int count, String cause) {
@@ -25,7 +25,7 @@ public record FailedMove(String target, long atSeconds, int count, String cause)
     public long backoffLeft(String sid, long nowSeconds) {
         double seconds = interrupts(sid)
                 ? Math.min(600 * Math.pow(6, count - 1), DAY_SECONDS)
-                : Math.min(10 * Math.pow(3, count - 1), 600);
+                : Math.min(10 * Math.pow(3, count - 1), ServiceIds.migratesLive(sid) ? 90 : 600);
         return count == 0 ? 0 : Math.max(0, (long) seconds - age(nowSeconds));
     }
 

@@ -17,6 +17,9 @@ public record JobResult(String sid, String state, int exitCode, String cause) {
     /** Only Quorate has this result: the service does not run, because one of its prerequisites does not. */
     public static final int WAITING = 100;
 
+    /** Only Quorate has this result: a container has not moved, because it could not be stopped. */
+    public static final int NOT_STOPPED = 101;
+
     public static final int NOT_EXECUTED = -1;
 
     public JobResult(String sid, String state, int exitCode) {

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.ha.HaException;
+import org.quorate.ha.ResourceOption;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.ClusterOptions;
 import org.quorate.ha.config.FenceTopology;
@@ -22,6 +23,7 @@ import org.quorate.ha.config.Groups;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.config.ResourceSecrets;
 import org.quorate.ha.config.Resources;
+import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.spi.ClusterFileSystem;
@@ -407,6 +409,23 @@ public final class PveStore implements HaStore {
                 }
             });
         });
+    }
+
+    @Override
+    public void dropCheck(String sid) {
+        String check = ResourceOption.CHECK.key();
+        Supplier<Optional<Section>> orphan = () -> read(SectionFormat.OPTIONS)
+                .get(ServiceIds.name(sid))
+                .filter(own ->
+                        own.get(check).isPresent() && !readResources().bySid().containsKey(sid));
+        try {
+            if (orphan.get().isPresent()) {
+                locked(() -> orphan.get()
+                        .ifPresent(own -> write(read(SectionFormat.OPTIONS).with(own.without(check)))));
+            }
+        } catch (HaException failure) {
+            warnings.accept("unable to delete the check of the removed '" + sid + "' - " + failure.getMessage());
+        }
     }
 
     @Override

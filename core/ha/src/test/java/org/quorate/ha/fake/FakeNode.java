@@ -529,6 +529,9 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     @Override
     public boolean move(String sid, String target, boolean live) {
         moves++;
+        if (unstoppable.contains(sid) && !live) {
+            throw new HaException("it is locked (backup)");
+        }
         if (unmovable.contains(sid)) {
             running.removeIf(each -> each.equals(sid) && !(live && ServiceIds.migratesLive(sid)));
             throw new HaException("a local resource is in use");

@@ -94,12 +94,39 @@ final class FailedMoveTest {
     void aVmIsTriedAgainSoonAndMovesWhenTheCauseIsGone() {
         start(VM);
         command(DRAIN);
-        assertThat(downtime(VM, 300)).isZero();
+        assertThat(downtime(VM, 240)).isZero();
         assertThat(source().moves).isEqualTo(4);
         source().unmovable.clear();
         cluster.runUntil(() -> source().running.isEmpty());
         cluster.run(30);
         assertThat(requireNonNull(cluster.status().services.get(VM)).failedMove).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {CT, VM})
+    void aGuestLeavesSoonAfterItsBackup(String sid) {
+        start(sid);
+        source().unstoppable.add(sid);
+        command(DRAIN);
+        assertThat(downtime(sid, 1300)).isZero();
+        source().unstoppable.clear();
+        source().unmovable.clear();
+        cluster.run(130);
+        assertThat(cluster.runningOn(sid)).hasSize(1).doesNotContain("n2");
+    }
+
+    @Test
+    void aShutdownWaitsForAContainerThatIsLockedForAWhile() {
+        start(CT);
+        source().unmovable.clear();
+        source().unstoppable.add(CT);
+        cluster.write(DatacenterConfig.PATH, "ha: shutdown_policy=migrate\n");
+        source().stop(ExitReason.SHUTDOWN);
+        assertThat(downtime(CT, 200)).isZero();
+        assertThat(failedMove(CT).cause()).contains("locked");
+        source().unstoppable.clear();
+        assertThat(downtime(CT, 100)).isBetween(1, 25);
+        assertThat(source().hasDaemons()).isFalse();
     }
 
     @Test

@@ -50,6 +50,16 @@ final class HungGuestTest {
     }
 
     @Test
+    void aGuestThatProxmoxsToolsAddDoesNotInheritTheCheckOfOneThatTheyRemoved() {
+        start("\tcheck tcp:192.0.2.1:22\n\ton-isolation reset\n");
+        cluster.write(SectionFormat.RESOURCES.path(), "");
+        cluster.run(30);
+        cluster.write(SectionFormat.RESOURCES.path(), "vm: 100\n");
+        assertThat(restartsAfter(1000)).isZero();
+        assertThat(cluster.store().read(SectionFormat.OPTIONS).text()).contains("on-isolation reset");
+    }
+
+    @Test
     void aGuestIsStoppedHardAfterItsBootTimeAndTwoStillMinutes() {
         start("\tcheck agent\n\tready-timeout 300\n");
         assertThat(restartsAfter(250)).isZero();

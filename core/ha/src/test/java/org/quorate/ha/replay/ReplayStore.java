@@ -100,6 +100,10 @@ record ReplayStore(Hardware hardware, Hardware.Machine machine) implements HaSto
         return !hardware.commands.isEmpty();
     }
 
+    /** Proxmox's scenarios have no checks. */
+    @Override
+    public void dropCheck(String sid) {}
+
     @Override
     public void requestStopped(String sid) {
         requireMounted();

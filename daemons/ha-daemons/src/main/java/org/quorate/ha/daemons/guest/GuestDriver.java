@@ -217,7 +217,7 @@ public final class GuestDriver implements ResourceDriver {
             perl.resume(id);
         }
         arrivals.noteComplete(id, target);
-        removeLeftovers(sid);
+        removeMigrationLock(sid);
     }
 
     @Override

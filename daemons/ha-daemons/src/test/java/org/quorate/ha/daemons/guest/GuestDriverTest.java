@@ -228,6 +228,13 @@ class GuestDriverTest {
     }
 
     @Test
+    void aRestartedManagerDoesNotTakeThatLockForTheOneOfTheVmsArrival() throws IOException {
+        qemu("-incoming defer -status running -migration active", "lock: migrate\n");
+        retainUntilOverdue();
+        assertThat(file(VM, "a")).hasContent("lock: migrate\n");
+    }
+
+    @Test
     void theLockOfAnEarlierMigrationDoesNotRefuseTheNext() throws IOException {
         qemu("", "lock: migrate\n");
         assertFails(() -> driver.move(VM, "b", true), "online migrate failure");
