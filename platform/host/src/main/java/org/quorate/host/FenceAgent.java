@@ -26,11 +26,12 @@ public final class FenceAgent {
     private static final String AZURE_POWER_TIMEOUT = "150";
 
     /**
-     * fence_virsh types {@code virsh domstate PLUG} into a shell on the hypervisor, and takes most answers for "off". After this addition
-     * to the plug, it says "on" unless the domain has lost its memory. A domain that is saved or has migrated is "shut off" too.
+     * fence_virsh types {@code virsh domstate PLUG} into a shell on the hypervisor, and takes anything unexpected for "off", also a refusal
+     * of that shell. So this addition to the plug makes it say "on" if the domain has lost its memory. A domain is "shut off" too if it is
+     * saved, or has migrated, or has failed to arrive. The quotes keep a wrapped echo of the command from passing for the answer.
      */
-    private static final String UNLESS_DESTROYED =
-            " --reason | grep -qE '^shut off .(shutdown|destroyed|crashed|failed)' || echo running";
+    private static final String ON_IF_DESTROYED =
+            " --reason | grep -qE '^shut off .(shutdown|destroyed|crashed)' && echo run''ning";
 
     private static final int STATUS_OFF = 2;
     private static final int MAX_ERROR_CHARACTERS = 300;
@@ -94,13 +95,12 @@ public final class FenceAgent {
     }
 
     private boolean isDomainDestroyed() throws IOException {
-        Map<String, String> strict = new LinkedHashMap<>(parameters);
-        // A domain that this hypervisor does not know may run on another one.
-        strict.keySet().removeIf(key -> key.matches("missing[-_]as[-_]off"));
-        strict.replaceAll((key, value) -> key.matches("plug|port")
-                ? value.replaceAll("^\"(.*)\"$", "$1").replace(",", UNLESS_DESTROYED + ',') + UNLESS_DESTROYED
-                : value);
-        return !new FenceAgent(program, strict).reportsOn();
+        String plug = parameters.getOrDefault("plug", parameters.getOrDefault("port", ""));
+        Map<String, String> inverted = new LinkedHashMap<>(parameters);
+        inverted.remove("port");
+        inverted.put("plug", plug.replace("\"", "") + ON_IF_DESTROYED);
+        // Of several domains, one that is "on" would speak for all.
+        return plug.matches("\"?[\\w.+-]+\"?") && new FenceAgent(program, inverted).reportsOn();
     }
 
     private boolean reportsOn() throws IOException {

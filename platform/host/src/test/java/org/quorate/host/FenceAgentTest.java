@@ -59,6 +59,7 @@ class FenceAgentTest {
                 "in shutdown (user)",
                 "shut off (saved)",
                 "shut off (migrated)",
+                "shut off (failed)",
                 "shut off (unknown)")) {
             FenceAgent agent = agent("fence_virsh", state);
             assertThatIOException().as(state).isThrownBy(agent::isOn);
@@ -67,6 +68,14 @@ class FenceAgentTest {
         FenceAgent off = agent("fence_virsh", "shut off (shutdown)");
         assertThat(off.isOn()).isFalse();
         assertThatNoException().isThrownBy(off::switchOff);
+    }
+
+    @Test
+    void aShellThatRefusesThePipelineProvesNothing() throws IOException {
+        FenceAgent agent = agent("fence_virsh", "shut off (saved)");
+        Files.writeString(directory.resolve("fence_virsh"), AGENT.replace("eval ", "! grep -q '|' input && eval "));
+        assertThatIOException().isThrownBy(agent::isOn);
+        assertThatIOException().isThrownBy(agent::switchOff);
     }
 
     @Test
