@@ -32,7 +32,7 @@ public record CephKernelClients(Path sys) {
      * Returns the mappings that take no more I/O. The kernel keeps a watch on the header of each writable image, retries that after any
      * network failure, and gives it up only if the client is blocklisted or the image is gone.
      *
-     * @throws IOException if there are mappings and debugfs cannot be read, as in a kernel that is locked down
+     * @throws IOException if there are mappings and debugfs cannot be read
      */
     public List<Mapping> deadMappings() throws IOException {
         List<Mapping> dead = new ArrayList<>();
@@ -46,14 +46,14 @@ public record CephKernelClients(Path sys) {
                             + '.'
                             + KernelFiles.attribute(device.resolve("client_id")));
             String requests = KernelFiles.attribute(clients().resolve(mapping.client() + "/osdc"));
-            int lingering = requests.indexOf("LINGER REQUESTS");
-            if (lingering < 0) {
+            if (!requests.contains("LINGER REQUESTS")) {
                 throw new IOException(clients() + " does not show the client of /dev/rbd" + mapping.id());
             }
             // An image of the old format has no id, and its header is named after it.
             String imageId = KernelFiles.attribute(device.resolve("image_id"));
             String header = imageId.isEmpty() ? mapping.image() + ".rbd" : "rbd_header." + imageId;
-            if (requests.indexOf(header + '\t', lingering) >= 0) {
+            // While a slow OSD delays the renewal, only an ordinary request ends the old watch.
+            if (requests.contains(header + '\t')) {
                 watching.add(mapping.client());
             } else {
                 boolean isReadOnly = KernelFiles.attribute(sys.resolve("block/rbd" + mapping.id() + "/ro"))

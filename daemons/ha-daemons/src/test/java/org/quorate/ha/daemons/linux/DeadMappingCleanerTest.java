@@ -72,6 +72,19 @@ class DeadMappingCleanerTest {
     }
 
     @Test
+    void aMappingThatWaitsForASlowOsdToRenewItsWatchStays() throws IOException {
+        write("kernel/debug/ceph/f00.client42/osdc", """
+                REQUESTS 1 homeless 0
+                7\tosd0\t2.5f\t2.1f\t[0]/0\t[0]/0\te20\trbd_header.ab0\t0x400024\t1\twatch-unwatch
+                LINGER REQUESTS
+                BACKOFFS
+                """);
+        cleaner.clean();
+        cleaner.clean();
+        assertThat(sys.resolve(REMOVE)).isEmptyFile();
+    }
+
+    @Test
     void nothingIsUnmappedWithoutDebugfs() {
         cleaner.clean();
         cleaner.clean();
