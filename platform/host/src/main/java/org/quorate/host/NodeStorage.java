@@ -67,7 +67,7 @@ public final class NodeStorage {
                 .map(Mount::device)
                 .collect(Collectors.toSet());
         for (Mount mount : mounts) {
-            if (mount.point().equals("/")) {
+            if (mount.point().matches(mount.type().equals("zfs") ? "/|/boot" : "/")) {
                 noteSystemStorage(mount);
             }
             // A machine that is a container sees only single directories of its host's file systems.
@@ -111,7 +111,11 @@ public final class NodeStorage {
         String doubtful = "";
         for (String member : zfs.members(name)) {
             Optional<BlockDevice> device = BlockDevice.ofName(sys, member);
-            if (device.isEmpty()) {
+            if (device.isEmpty() && member.startsWith("/dev/disk/by-id/ata-")) {
+                // A SATA disk that has died was on no network.
+                doubtful = member;
+                continue;
+            } else if (device.isEmpty()) {
                 // A disk whose iSCSI session has ended has no device, and takes the pool's writes when it returns.
                 return new Pool(StorageKind.UNKNOWN, "whose member " + member + " is missing or is a file");
             }

@@ -100,6 +100,20 @@ class ZfsPoolsTest {
     }
 
     @Test
+    void aSataDiskThatHasDiedLeavesAPoolOfTheBootLocal() throws IOException {
+        String dead = "/dev/disk/by-id/ata-ST4000_Z1-part1";
+        assertThat(kindWith(dead)).isEqualTo(StorageKind.UNKNOWN);
+        link("etc/systemd/system/zfs-import.target.wants/zfs-import@tank.service", Path.of("zfs-import@.service"));
+        assertThat(kindWith(dead)).isEqualTo(StorageKind.LOCAL);
+    }
+
+    @Test
+    void theBootPoolIsLocal() throws IOException {
+        write("proc/self/mountinfo", MOUNTS.replace("/tank", "/boot"));
+        assertThat(kindWith("/dev/vdb")).isEqualTo(StorageKind.LOCAL);
+    }
+
+    @Test
     void aPoolThatHangsIsNotReleased() throws IOException {
         program("sbin/zpool", "exec sleep 600");
         assertThat(node().unreleased()).singleElement().asString().contains("tank, whose disks are unknown");
