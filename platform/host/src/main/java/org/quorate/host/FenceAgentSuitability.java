@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Recognizes fence agents whose "off" does not mean that the node has stopped. Each reason can follow "because". */
-final class FenceAgentSuitability {
+public final class FenceAgentSuitability {
     private static final String FABRIC =
             "it only cuts the node off from storage or a network and needs unfencing, while the"
                     + " node's services and addresses keep running";
@@ -26,7 +26,7 @@ final class FenceAgentSuitability {
     }
 
     /** Returns whether the agent also says "off" for a VM that is suspended, saved or paused, and that can continue with its services. */
-    static boolean takesSuspendedForOff(String agent) {
+    public static boolean takesSuspendedForOff(String agent) {
         return agent.matches("fence_(virsh|vbox|vmware(_rest|_soap|_vcloud)?|ovm|skalar|nutanix_ahv)");
     }
 

@@ -24,6 +24,7 @@ import org.quorate.diagnosis.fact.HaServiceDetails;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.ClusterOptions;
+import org.quorate.ha.config.FenceTopology;
 import org.quorate.ha.config.Groups;
 import org.quorate.ha.config.HealthCheck;
 import org.quorate.ha.config.Resource;
@@ -56,6 +57,7 @@ import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.store.ConfigurationReader;
 import org.quorate.ha.store.PveStore;
+import org.quorate.host.FenceAgentSuitability;
 
 /** Turns the contents of the HA files into facts, with the manager's own parsers. A file that cannot be parsed counts as missing. */
 final class HaFileSummary {
@@ -354,6 +356,16 @@ final class HaFileSummary {
                         && manager.fencing != null
                         && manager.fencing.unprobed().contains(name),
                 secondCopies(name, lrm.guard()));
+    }
+
+    /** fence_virsh is left out, because libvirt says why a domain is off. */
+    List<String> unprovableOff() {
+        return FenceTopology.byNode(configuration.read(SectionFormat.FENCE_DEVICES)).entrySet().stream()
+                .filter(node -> node.getValue().devices().stream()
+                        .allMatch(device -> FenceAgentSuitability.takesSuspendedForOff(device.agent())
+                                && !device.agent().equals("fence_virsh")))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private List<String> secondCopies(String node, @Nullable GuardReport guard) {

@@ -31,7 +31,7 @@ final class HaFilesProbe {
 
     /**
      * Prints the time of the last change of the services, and then each line of each file after the file's name and a zero byte. One
-     * process reads all files, whatever the number of nodes. Of the fence devices, which have passwords, only the faults become facts.
+     * process reads all files, whatever the number of nodes. Of the fence devices, which have passwords, only conclusions become facts.
      */
     private static final String SCRIPT = """
             cd "$0" || exit
@@ -104,8 +104,8 @@ final class HaFilesProbe {
         long changedMs = 1000 * Long.parseLong(output.substring(0, start).strip());
         WatchdogChoice watchdog =
                 nodePaths.practice() == null ? WatchdogAvailability.choice() : new WatchdogChoice("", List.of());
-        HaDeviceFacts devices =
-                new HaDeviceFacts(watchdog.device(), watchdog.refusals(), fenceFaults(summary.managerStatus()));
+        HaDeviceFacts devices = new HaDeviceFacts(
+                watchdog.device(), watchdog.refusals(), fenceFaults(summary.managerStatus()), summary.unprovableOff());
         return summary.state(changedMs)
                 .map(state -> new Reading(state, watchdogProblem(nodePaths, summary), devices, files, tree.facts()));
     }

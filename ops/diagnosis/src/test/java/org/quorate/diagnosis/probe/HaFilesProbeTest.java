@@ -78,6 +78,22 @@ class HaFilesProbeTest {
     }
 
     @Test
+    void nodesWithOnlyAgentsThatTakeSuspendedForOffAreListed() {
+        String devices = """
+                node: a
+                \tagent fence_vmware_rest
+
+                node: b
+                \tagent fence_virsh
+
+                node: c
+                \tagent fence_ipmilan
+                """;
+        assertThat(new HaFileSummary(Map.of("priv/ha-fence-devices.cfg", devices), List.of()).unprovableOff())
+                .containsExactly("a");
+    }
+
+    @Test
     void withoutAServiceThereIsNoState() throws IOException {
         assertThat(read()).isEmpty();
         write("ha/resources.cfg", "# nothing\n");

@@ -2,6 +2,7 @@ package org.quorate.diagnosis.check.ha;
 
 import java.util.List;
 import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.HaGuardFacts;
 import org.quorate.diagnosis.fact.HaLeaseFacts;
 import org.quorate.diagnosis.fact.HaOverview;
@@ -20,7 +21,7 @@ public final class VirtualMachineFencingCheck extends HealthCheck {
                 services were recovered, they run twice for a moment. A virtual machine without a fence device therefore gets no lease,
                 and its failover takes two to three minutes; that is a note. With lease-in-vms, a pause as short as the failover time is
                 enough, and the master does not wait for a fence device; that is a warning. Give each virtual machine a fence device,
-                and leave lease-in-vms off.
+                and leave lease-in-vms off. A fence agent that cannot tell a suspended machine from one that is off is a note too.
                 """);
     }
 
@@ -30,6 +31,16 @@ public final class VirtualMachineFencingCheck extends HealthCheck {
     }
 
     private static void examine(DoctorCheckContext exam, HaOverview ha) {
+        HaFacts facts = ha.source().facts().ha();
+        if (facts != null
+                && facts.devices() != null
+                && !facts.devices().unprovableOff().isEmpty()) {
+            exam.report(Severity.NOTE, 0, "a fence agent cannot prove that a virtual machine is off already")
+                    .because("it says the same of a suspended one, for "
+                            + TextFormatting.all(facts.devices().unprovableOff()))
+                    .suggestFix(
+                            "If such a machine is powered off by other means and HA waits for proof, check that it has no saved state, and run 'quorate ha-manager confirm-off NODE'.");
+        }
         HaLeaseFacts leases = ha.state().leases();
         if (leases == null) {
             return;

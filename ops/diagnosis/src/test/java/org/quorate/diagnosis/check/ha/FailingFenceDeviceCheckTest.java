@@ -19,7 +19,7 @@ class FailingFenceDeviceCheckTest {
     @Test
     void aFailedTestIsReportedBeforeTheDeviceIsNeeded() {
         HaDeviceFacts.FenceFault fault = new HaDeviceFacts.FenceFault("pvhp3", "pdu", "does not answer", false);
-        assertThat(leased().all("/ha/devices", new HaDeviceFacts("", List.of(), List.of(fault)))
+        assertThat(leased().all("/ha/devices", new HaDeviceFacts("", List.of(), List.of(fault), List.of()))
                         .first(new FailingFenceDeviceCheck(), Severity.WARNING)
                         .command())
                 .endsWith("fence-test pvhp3");

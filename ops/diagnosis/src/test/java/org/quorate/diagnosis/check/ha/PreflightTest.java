@@ -57,7 +57,8 @@ class PreflightTest {
                                         new HaDeviceFacts(
                                                 "",
                                                 List.of(),
-                                                List.of(new HaDeviceFacts.FenceFault("pvhp3", "", "fails", false)))))
+                                                List.of(new HaDeviceFacts.FenceFault("pvhp3", "", "fails", false)),
+                                                List.of())))
                 .map(PreflightTest::loss)
                 .toList();
         assertThat(losses)

@@ -12,13 +12,14 @@ import org.quorate.diagnosis.finding.Severity;
 class RefusedWatchdogCheckTest {
     @Test
     void onlyAFallbackIsReported() {
-        assertSilent(
-                healthy().set(2, "/ha/devices", new HaDeviceFacts("/dev/watchdog (softdog)", List.of(), List.of())));
+        assertSilent(healthy()
+                .set(2, "/ha/devices", new HaDeviceFacts("/dev/watchdog (softdog)", List.of(), List.of(), List.of())));
         assertThat(healthy()
                         .set(
                                 2,
                                 "/ha/devices",
-                                new HaDeviceFacts("/dev/watchdog1 (softdog)", List.of("it never fires"), List.of()))
+                                new HaDeviceFacts(
+                                        "/dev/watchdog1 (softdog)", List.of("it never fires"), List.of(), List.of()))
                         .first(new RefusedWatchdogCheck(), Severity.NOTE)
                         .evidence())
                 .containsExactly("it never fires");

@@ -6,8 +6,10 @@ import static org.quorate.diagnosis.check.ha.FakeHaCluster.STATE;
 import static org.quorate.diagnosis.check.ha.FakeHaCluster.assertSilent;
 import static org.quorate.diagnosis.check.ha.FakeHaCluster.leased;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.fact.HaDeviceFacts;
 import org.quorate.diagnosis.finding.Severity;
 
 class VirtualMachineFencingCheckTest {
@@ -24,6 +26,15 @@ class VirtualMachineFencingCheckTest {
                         .evidence())
                 .contains("without a fence device: pvhp3 (node 3)");
         assertSilent(cluster.all(PVHP3 + "guard/fence_device", true).all(PVHP3 + "guard/obstacle", "none"));
+    }
+
+    @Test
+    void anAgentThatCannotProveThatItIsOffIsNoted() {
+        HaDeviceFacts devices = new HaDeviceFacts("", List.of(), List.of(), List.of("pvhp3"));
+        assertThat(leased().all("/ha/devices", devices)
+                        .first(new VirtualMachineFencingCheck(), Severity.NOTE)
+                        .evidence())
+                .contains("it says the same of a suspended one, for pvhp3");
     }
 
     @Test
