@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.quorate.ha.OnIsolation;
 import org.quorate.ha.StatusVersion;
 import org.quorate.ha.fake.FakeCluster;
 import org.quorate.ha.status.FenceDeviceState;
@@ -29,7 +30,8 @@ import org.quorate.ha.store.PveStore;
 
 /**
  * Every release must read the HA files of 994c7edf (version 1), of 0f16953c (version 2), of the first release that numbers
- * manager_status (version 3), and of 1.0.0 (version 4). Never regenerate them; add a folder for a new version instead.
+ * manager_status (version 3), of 1.0.0 (version 4), and with private secrets (version 5). Never regenerate them; add a folder for
+ * a new version instead.
  */
 final class StoredHaFilesTest {
     private static final Path VERSION_1 = Path.of("src/test/resources/version-1");
@@ -39,6 +41,8 @@ final class StoredHaFilesTest {
     private static final Path VERSION_3 = Path.of("src/test/resources/version-3");
 
     private static final Path VERSION_4 = Path.of("src/test/resources/version-4");
+
+    private static final Path VERSION_5 = Path.of("src/test/resources/version-5");
 
     private final FakeCluster cluster = FakeCluster.safe(3);
 
@@ -177,6 +181,27 @@ final class StoredHaFilesTest {
                 .contains("\tcheck private:", "\tparams private:")
                 .doesNotContain("Tr0ub4dor");
         assertThat(cluster.store().readResources().bySid()).isEqualTo(resources);
+    }
+
+    @Test
+    void theFilesFromBeforeFailedMovesAndChecksOfGuestsAreReadWhole() throws IOException {
+        for (SectionFormat format : List.of(SectionFormat.RESOURCES, SectionFormat.OPTIONS, SectionFormat.UNITS)) {
+            install(VERSION_5, format.path());
+        }
+        install(VERSION_5, "priv/ha-secrets/1800001120000");
+        String status = install(VERSION_5, PveStore.MANAGER_STATUS);
+        String report = install(VERSION_5, PveStore.lrmStatusPath("n2"));
+        Map<String, Resource> resources = cluster.store().readResources().bySid();
+
+        ServiceOptions guest = requireNonNull(resources.get("vm:100")).options();
+        assertThat(guest.onIsolation()).isEqualTo(OnIsolation.KILL);
+        assertThat(guest.check()).isNull();
+        assertThat(requireNonNull(resources.get("systemd:app.service"))
+                        .options()
+                        .check())
+                .isEqualTo(new HealthCheck.Command("login Tr0ub4dor"));
+        assertThat(ManagerStatusJson.format(cluster.status())).isEqualTo(status);
+        assertThat(LrmStatusJson.format(cluster.store().readLrmStatus("n2"))).isEqualTo(report);
     }
 
     private GuardReport guardOf(String node) {
