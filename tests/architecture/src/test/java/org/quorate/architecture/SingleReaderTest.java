@@ -65,7 +65,8 @@ class SingleReaderTest {
 
     @Test
     void theKindsOfStorage() {
-        assertOnlyIn(List.of("virtiofs|", "virtiofs\"", "lustre|", "lustre\""), "NodeStorage");
+        // In MigrationCheck, virtiofs is a key of a VM's file.
+        assertOnlyIn(List.of("virtiofs|", "virtiofs\"", "lustre|", "lustre\""), "NodeStorage", "MigrationCheck");
     }
 
     @Test
