@@ -189,6 +189,8 @@ class OldCpuTest extends InteropTest {
         programsRun.add("shorten-leases");
         machine.output("/usr/lib/quorate/bin/convert-negative-rules /nonexistent");
         programsRun.add("convert-negative-rules");
+        machine.output("/usr/lib/quorate/bin/delete-guest-checks /nonexistent");
+        programsRun.add("delete-guest-checks");
         machine.output("/usr/lib/quorate/bin/reveal-ha-secrets /nonexistent");
         programsRun.add("reveal-ha-secrets");
         machine.output("/usr/lib/quorate/bin/dlm-obstacle");
