@@ -114,6 +114,7 @@ public final class HaSimulation {
     /** Starts and resumes all machines and daemons, and arms HA. */
     public void repair() {
         machines.forEach(HaMachine::repair);
+        services().forEach(service -> service.setMovable(true));
         operator.arm();
         isRepaired = true;
     }

@@ -161,4 +161,21 @@ final class FailoverTest {
                 script.replace("ha shutdown", "ha proxmox\nha shutdown").replaceAll(".* check .*\n", "");
         assertThat(HaScripts.violated(HaScripts.parse(underProxmox))).isEqualTo("BoundedRecovery");
     }
+
+    @Test
+    void aVmThatCannotMigrateBlocksAShutdownUntilTheRepair() {
+        HaSimulation ha = HaScripts.run("""
+                nodes 3
+                ha shutdown migrate
+                service vm:100 on 3
+                at 50s service vm:100 unmovable
+                at 60s shutdown 3
+                at 200s check service vm:100 on 3
+                at 200s repair
+                duration 200s
+                """);
+
+        assertThat(ha.service("vm:100").interruptions()).isZero();
+        assertThat(ha.service("vm:100").history()).anyMatch(place -> place.nodeId() == 1 || place.nodeId() == 2);
+    }
 }
