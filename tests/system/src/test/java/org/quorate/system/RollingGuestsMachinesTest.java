@@ -45,7 +45,8 @@ class RollingGuestsMachinesTest extends RollingMachinesTestBase {
     @Order(1)
     void aRebootIsRefusedButARestartLeavesTheGuestsRunning() {
         String pids = three.output(PIDS);
-        assertThat(refused(one, rolling("reboot")))
+        // The stand-in for the container has a pid file of QEMU, so it also looks like a VM outside HA.
+        assertThat(refused(one, rolling("reboot --stop-guests")))
                 .contains("mp0 (/mnt/media,mp=/media) is a bind", "ide2 (local:iso/tools.iso,media=cdrom) has an ISO");
 
         String corosync = three.output(mainPid("corosync"));
