@@ -18,7 +18,6 @@ import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.store.PveStore;
-import org.quorate.management.host.EtcPve;
 import org.quorate.management.rolling.RollingOperation.Resumption;
 import org.quorate.management.rolling.state.RollingDetails;
 import org.quorate.management.rolling.state.RollingPlan;
@@ -146,12 +145,7 @@ class RollingGuestsTest extends RollingTestBase {
     @Test
     void aFailureThatOnlyQuoratesMasterRemembersPausesToo() {
         succeeds(start(cluster, reboot("a")));
-        runUntil(
-                cluster,
-                () -> !cluster.node("a")
-                        .files
-                        .content(EtcPve.ROOT.resolve("ha/crm_commands"))
-                        .isEmpty());
+        runToHaCommand();
         ManagerStatus status = ha();
         status.services.get("vm:500").failedMove =
                 new FailedMove("b", cluster.now().getEpochSecond() + 1, 1, "VM is locked");
@@ -166,12 +160,7 @@ class RollingGuestsTest extends RollingTestBase {
         onlyService("ct:201", "cores: 1");
         cluster.refusedMoves.put("ct:201", "no tunnel");
         succeeds(start(cluster, rebootWithoutPreflight("a")));
-        runUntil(
-                cluster,
-                () -> !cluster.node("a")
-                        .files
-                        .content(EtcPve.ROOT.resolve("ha/crm_commands"))
-                        .isEmpty());
+        runToHaCommand();
         abort();
         runUntil(cluster, () -> !state().reason().isEmpty());
         FakeHaMaster.round(cluster);

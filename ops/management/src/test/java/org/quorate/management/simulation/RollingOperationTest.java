@@ -90,12 +90,7 @@ class RollingOperationTest extends RollingTestBase {
     @Test
     void aServiceThatIsPinnedDuringTheDrainPausesAtOnce() {
         succeeds(start(cluster, rebootWithoutPreflight("a")));
-        runUntil(
-                cluster,
-                () -> !cluster.node("a")
-                        .files
-                        .content(EtcPve.ROOT.resolve("ha/crm_commands"))
-                        .isEmpty());
+        runToHaCommand();
         pinToA();
         ManagerStatus status = ha();
         status.maintenanceRequests.put("a", true);

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.management.host.EtcPve;
 import org.quorate.management.rolling.RollingOperation;
 import org.quorate.management.rolling.RollingOperation.Resumption;
 import org.quorate.management.rolling.state.RollingPlan;
@@ -63,6 +64,16 @@ abstract class RollingTestBase {
 
     void runTo(RollingStep step) {
         runUntil(cluster, () -> state().step() == step);
+    }
+
+    /** Stops when a command waits for the master. */
+    void runToHaCommand() {
+        runUntil(
+                cluster,
+                () -> !cluster.node("a")
+                        .files
+                        .content(EtcPve.ROOT.resolve("ha/crm_commands"))
+                        .isEmpty());
     }
 
     void write(String file, String text) {
