@@ -33,7 +33,7 @@ public final class KernelFiles {
     }
 
     /** Returns the sorted entries of a directory. One that does not exist has none. */
-    static List<Path> list(Path directory) throws IOException {
+    public static List<Path> list(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.sorted().toList();
         } catch (NoSuchFileException absent) {

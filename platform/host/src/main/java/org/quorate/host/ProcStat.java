@@ -10,6 +10,7 @@ public final class ProcStat {
     public static final int TICK_MILLIS = 10;
 
     private static final int STATE_FIELD = 3;
+    private static final long EXITING_FLAG = 0x4;
     private static final long KERNEL_THREAD_FLAG = 0x200000;
 
     private final String name;
@@ -65,6 +66,11 @@ public final class ProcStat {
     /** Returns whether the task is a zombie or is being removed. Other threads of its process may still run. */
     public boolean hasExited() {
         return hasStateIn("ZX");
+    }
+
+    /** Returns whether the task has begun or finished its exit. It is then in no system call, and never makes another one. */
+    public boolean isExiting() {
+        return (field(9) & EXITING_FLAG) != 0;
     }
 
     private boolean hasStateIn(String letters) {

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.ResourceType;
+import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.spi.ResourceContainment;
 import org.quorate.ha.daemons.systemd.SystemdDriver;
 import org.quorate.ha.daemons.systemd.UnitStatus;
@@ -271,13 +272,20 @@ final class Containment {
     private void verify(List<ServiceProcesses> toKill) throws IOException {
         for (ServiceProcesses each : ServiceProcesses.of(
                 toKill.stream().map(ServiceProcesses::service).toList(), systemctl)) {
-            if (each.mayRun()) {
+            if (each.mayRun() && !hangsHarmlessly(each)) {
                 throw new IOException("processes of " + each.service().sid() + " have not exited");
             }
         }
         if (!needsReset.isEmpty()) {
             throw new IOException(needsReset + " has on-isolation reset");
         }
+    }
+
+    /** The exit of a container or a unit could also hold up the end of its own mounts, or its stop commands. */
+    private boolean hangsHarmlessly(ServiceProcesses each) throws IOException {
+        return ServiceIds.type(each.service().sid()).equals("vm")
+                && !each.runs()
+                && storage.exits().areHarmless(each.groups().getFirst().pids());
     }
 
     /** Resumes services. */

@@ -1,6 +1,7 @@
 package org.quorate.ha.daemons.containment;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ public record ContainmentCheck(Systemctl systemctl, GuestStartBarrier barrier) i
         }
         for (ServiceProcesses each : ServiceProcesses.of(contained.services(), systemctl)) {
             String sid = each.service().sid();
-            boolean executes = hasUnfrozenProcess(each.groups());
+            boolean executes = hasUnfrozenProcess(each.groups(), Path.of("/proc"));
             // The stop command of a paused unit runs in its cgroup, as at a shutdown.
             if (contained.paused().contains(sid) ? each.runs() && executes : each.runs() || executes) {
                 returned.add(sid);
@@ -45,7 +46,8 @@ public record ContainmentCheck(Systemctl systemctl, GuestStartBarrier barrier) i
         return task.map(name -> new Violation(Set.of(), "'" + name + "' may act on a guest"));
     }
 
-    static boolean hasUnfrozenProcess(List<ControlGroup> groups) throws IOException {
+    /** A process that {@linkplain HungExits hangs in its exit} does not count. */
+    static boolean hasUnfrozenProcess(List<ControlGroup> groups, Path proc) throws IOException {
         for (ControlGroup group : groups) {
             Set<String> pids = new HashSet<>(group.pids());
             for (ControlGroup below : group.tree()) {
@@ -54,8 +56,10 @@ public record ContainmentCheck(Systemctl systemctl, GuestStartBarrier barrier) i
                 }
             }
             // A frozen process may have been killed between the two readings.
-            if (group.pids().stream().anyMatch(pids::contains)) {
-                return true;
+            for (String pid : group.pids()) {
+                if (pids.contains(pid) && !HungExits.isExiting(proc.resolve(pid))) {
+                    return true;
+                }
             }
         }
         return false;

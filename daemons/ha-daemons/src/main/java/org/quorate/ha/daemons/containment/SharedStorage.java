@@ -35,6 +35,7 @@ final class SharedStorage {
     private final Set<String> usedFileSystems = new HashSet<>();
 
     private final Set<BlockDevice> usedDevices = new HashSet<>();
+    private final HungExits exits;
     private boolean usedIoUring;
     private @Nullable Snapshot beforeKill;
 
@@ -65,6 +66,12 @@ final class SharedStorage {
     SharedStorage(Path root, String syncProgram) {
         this.root = root;
         this.syncProgram = syncProgram;
+        exits = new HungExits(root.resolve("proc"));
+    }
+
+    /** Returns what {@link #noteOpenFiles} has found out about processes that may hang in their exit. */
+    HungExits exits() {
+        return exits;
     }
 
     /** A node can have hundreds of guests and of disks, so one snapshot serves all services. */
@@ -100,13 +107,19 @@ final class SharedStorage {
     /** Notes the file systems and block devices that these frozen processes have open. It touches none of them. */
     void noteOpenFiles(List<String> pids) throws IOException {
         Snapshot storage = beforeKill();
-        for (String pid : storage.isAllLocal() ? List.<String>of() : pids) {
+        // An exit can also hang on a mount that is read-only.
+        if (storage.isAllLocal()
+                && storage.node().mounts().stream().map(Mount::type).noneMatch(NodeStorage::isSharedType)) {
+            return;
+        }
+        for (String pid : pids) {
             try {
-                noteDescriptors(root.resolve("proc/" + pid), storage);
+                noteDescriptors(pid, storage);
             } catch (IOException exited) {
-                // Its writes may still be under way, on any of those that a flush reaches.
+                // Unless an earlier attempt has seen its files, its writes may be under way on any of those that a
+                // flush reaches.
                 storage.mounts().stream()
-                        .filter(mount -> !mount.isFuse())
+                        .filter(mount -> !mount.isFuse() && !exits.isNoted(pid))
                         .forEach(mount -> usedFileSystems.add(mount.device()));
             }
         }
@@ -116,9 +129,11 @@ final class SharedStorage {
      * A descriptor that is read-only, such as that of an attached ISO image, has no write in flight, so its server need not answer. Dirty
      * pages from another descriptor that was closed are covered like those of all storage that is not noted.
      */
-    private void noteDescriptors(Path process, Snapshot storage) throws IOException {
+    private void noteDescriptors(String pid, Snapshot storage) throws IOException {
+        Path process = root.resolve("proc/" + pid);
+        List<OpenDescriptor> descriptors = OpenDescriptor.of(process);
         Set<String> mountIds = new HashSet<>();
-        for (OpenDescriptor descriptor : OpenDescriptor.of(process)) {
+        for (OpenDescriptor descriptor : descriptors) {
             if (descriptor.target().equals("anon_inode:[io_uring]")) {
                 usedIoUring = true;
             } else if (!descriptor.isReadOnly()) {
@@ -139,6 +154,7 @@ final class SharedStorage {
         Stream.concat(seen.stream(), storage.mounts().stream())
                 .filter(mount -> mountIds.contains(mount.id()))
                 .forEach(mount -> usedFileSystems.add(mount.device()));
+        exits.note(pid, descriptors, storage.node());
     }
 
     /**

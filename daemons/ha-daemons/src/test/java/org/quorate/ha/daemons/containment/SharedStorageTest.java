@@ -214,6 +214,64 @@ class SharedStorageTest {
         assertThatIOException().isThrownBy(written::settle);
     }
 
+    private void task(String directory, boolean isExiting) throws IOException {
+        write("proc/" + directory + "/stat", "7 (kvm) D 1 7 7 0 -1 " + (isExiting ? 4 : 0));
+    }
+
+    /** Notes the files of process 7, and lets it lose them in its exit, which the next attempt finds. */
+    private SharedStorage killed(String mounts) throws IOException {
+        SharedStorage storage = storage(mounts, "[ $# = 0 ]");
+        write("proc/7/mountinfo", ROOT + mounts);
+        task("7", false);
+        storage.noteOpenFiles(List.of("7"));
+        task("7", true);
+        task("7/task/7", true);
+        Files.delete(root.resolve("proc/7/mountinfo"));
+        storage.noteOpenFiles(List.of("7"));
+        return storage;
+    }
+
+    @Test
+    void aVmMayHangInItsExitOnAnImageThatItOnlyReads() throws IOException {
+        write("etc/fstab", "/dev/sda1 / ext4 defaults 0 1\n");
+        openOnNfs("/mnt/a b/debian.iso", "/var/lib/vz/disk.raw", "/dev/kvm", "anon_inode:[io_uring]");
+        write("proc/7/fdinfo/0", "flags:\t0100000\nmnt_id:\t30\n");
+        write("proc/7/fdinfo/1", "flags:\t0100002\nmnt_id:\t20\n");
+        write("proc/7/fdinfo/2", "flags:\t0100002\nmnt_id:\t21\n");
+        for (String mounts : List.of(NFS, NFS.replace(" rw", " ro"))) {
+            SharedStorage storage = killed(mounts);
+            task("7/task/8", false);
+            assertThat(storage.exits().areHarmless(List.of("7")))
+                    .as("with a thread in a system call")
+                    .isFalse();
+            task("7/task/8", true);
+            assertThat(storage.exits().areHarmless(List.of("7"))).isTrue();
+            assertThat(storage.exits().areHarmless(List.of()))
+                    .as("without a visible process")
+                    .isFalse();
+            assertThatNoException().isThrownBy(storage::settle);
+        }
+    }
+
+    @Test
+    void aHungExitIsNotHarmlessWithAWritableFileOrDeviceThatMayBeShared() throws IOException {
+        for (String target : List.of("/mnt/a b/disk.raw", "/dev/vfio/vfio")) {
+            Files.deleteIfExists(root.resolve("proc/7/fd/0"));
+            openOnNfs(target);
+            assertThat(killed(NFS).exits().areHarmless(List.of("7"))).as(target).isFalse();
+        }
+    }
+
+    @Test
+    void aProcessThatWasInItsExitBeforeTheKillMayHaveHadAnythingOpen() throws IOException {
+        SharedStorage storage = storage(NFS, "");
+        openOnNfs();
+        task("7", true);
+        task("7/task/7", true);
+        storage.noteOpenFiles(List.of("7"));
+        assertThat(storage.exits().areHarmless(List.of("7"))).isFalse();
+    }
+
     @Test
     void onlyAFuseFileSystemThatTheServiceWritesToMustBeUnmounted() throws IOException {
         String mounts = """
