@@ -27,9 +27,12 @@ class RollingGuestsMachinesTest extends RollingMachinesTestBase {
     /** Proxmox refuses to migrate either guest of the third node. */
     void twoGuests() throws IOException {
         nodesWithStandIns();
-        nodes().forEach(
-                        node -> node.output(
-                                "mkdir -p /mnt/media; sed /^alarm/d /media/perl/bin/fake-guest | install /dev/stdin /usr/bin/fake-guest"));
+        // Like a real container, the stand-in runs for good, and outside the cgroup of the HA manager.
+        nodes().forEach(node -> node.output("""
+                mkdir -p /mnt/media
+                sed /^alarm/d /media/perl/bin/fake-guest >/root/container
+                echo 'exec systemd-run --quiet --collect --scope perl /root/container "$@"' | install /dev/stdin /usr/bin/fake-guest
+                """));
         three.output("echo 'mp0: /mnt/media,mp=/media' >" + CONTAINER
                 + "; printf 'args: -m 16\\nide2: local:iso/tools.iso,media=cdrom\\n' >" + VM
                 + "; ha-manager add ct:201 && ha-manager add vm:100");
@@ -67,19 +70,24 @@ class RollingGuestsMachinesTest extends RollingMachinesTestBase {
     @Test
     @MachineTestStep(from = "twoGuests", to = "twoGuests")
     @Order(2)
-    void theFirstFailedMovePausesAndEverythingRunsAfterAnAbort() {
+    void theFirstFailedMovePausesWithEverythingRunning() {
         three.output("echo 'tags: cut-while-preparing' >" + CONTAINER + "; echo 'args: -m 16' >" + VM);
         String output = refused(one, rolling("restart --drain"));
         note(output);
         assertThat(output)
                 .contains("ct:201 is stopped and started to leave", "is paused")
                 .contains("ct:201 has failed to move from node '" + three + "': online migrate failure - no quorum");
-        one.output("quorate rolling abort");
-
         awaitStarted(GUESTS, List.of(three));
         three.await("! grep lock " + CONTAINER);
         assertThat(three.output("grep -c 'LXC migrate_vm' /var/log/pve/calls")).isEqualTo("1\n");
         assertThat(one.output("ha-manager status")).doesNotContain("maintenance");
+
+        // The master's back-off must not hold the container up once the operator has fixed the cause.
+        three.output("echo 'cores: 1' >" + CONTAINER);
+        one.output("quorate rolling resume --no-wait");
+        awaitStarted(GUESTS, List.of(one, two));
+        one.output("quorate rolling abort && ha-manager crm-command node-maintenance disable " + three);
+        awaitStarted(GUESTS, List.of(three));
     }
 
     @Test
