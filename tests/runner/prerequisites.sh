@@ -22,6 +22,7 @@ FuseMount\.obstacle           fuse3
 /usr/bin/certutil             libnss3-tools
 "qemu-x86_64"                 qemu-user
 "qemu-system-x86_64"          qemu-system-x86 busybox-static cpio
+class.StorageRig              e2fsprogs
 class.Gfs2InQemuTest          corosync
 /usr/bin/qemu-io              qemu-utils
 "shellcheck"                  shellcheck
@@ -87,6 +88,9 @@ provide_images() {
     ! tests_use 'MachinePool\.cephImage' || make_cached make-ceph-image || return
     ! tests_use sh/make-mail-image || make_cached make-mail-image || return
     ! tests_use sh/make-guest-kernel || make_cached make-guest-kernel || return
+    ! tests_use sh/make-storage-disk || make_cached make-storage-disk || return
+    ! tests_use sh/make-zfs-modules ||
+        make_cached make-zfs-modules "$(ls "$(tests/system/src/main/sh/make-storage-image)/usr/lib/modules")" || return
     sed -n 's/.* OLD_RELEASE = "\(.*\)";/\1/p' /dev/null "${test_sources[@]}" | while read -r commit; do
         make_cached make-old-package "$commit" || return
     done

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -28,14 +29,25 @@ final class QemuGuest {
 
     /** Starts to boot the guest. Its output goes to files in the directory, which must exist. */
     QemuGuest(GuestImage image, Path directory, String kernelParameters, List<String> devices) throws IOException {
+        this(image, directory, kernelParameters, devices, UnaryOperator.identity());
+    }
+
+    /** Starts to boot the guest with a command that {@code placement} has changed, for example to enter a network namespace. */
+    QemuGuest(
+            GuestImage image,
+            Path directory,
+            String kernelParameters,
+            List<String> devices,
+            UnaryOperator<List<String>> placement)
+            throws IOException {
         console = Files.createFile(directory.resolve("console"));
         shellOutput = directory.resolve("shell");
         List<String> options = new ArrayList<>(List.of("-serial", "file:" + console, "-serial", "stdio"));
         options.addAll(devices);
-        qemu = ClientProcess.start(
-                new ProcessBuilder(ExternalCommand.asService(image.bootCommand(kernelParameters, options)))
-                        .redirectErrorStream(true)
-                        .redirectOutput(shellOutput.toFile()));
+        qemu = ClientProcess.start(new ProcessBuilder(
+                        ExternalCommand.asService(placement.apply(image.bootCommand(kernelParameters, options))))
+                .redirectErrorStream(true)
+                .redirectOutput(shellOutput.toFile()));
     }
 
     /** Runs a line with {@code sh -e}, and returns what it has printed. Fails unless the exit status is 0. */
@@ -73,6 +85,11 @@ final class QemuGuest {
     /** Kills qemu, so that the guest loses its page cache and closes no connection. */
     void powerOff() {
         qemu.close();
+    }
+
+    /** Returns false once the guest has been reset or switched off. */
+    boolean runs() {
+        return qemu.isAlive();
     }
 
     String console() {

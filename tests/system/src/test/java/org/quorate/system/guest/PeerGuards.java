@@ -62,9 +62,13 @@ final class PeerGuards implements Guard.Host {
         return new GuardConfig(node, roster, FAILOVER_SECONDS, ClusterOptions.DEFAULT_PORT, KEY, true);
     }
 
-    /** Drops all heartbeats from now on. */
+    /** Drops all heartbeats until {@link #reconnect}. */
     void cutOff() {
         isCutOff = true;
+    }
+
+    void reconnect() {
+        isCutOff = false;
     }
 
     private Guard guardOf(int node) {
@@ -77,9 +81,12 @@ final class PeerGuards implements Guard.Host {
         Map<Integer, Guard> guards = Map.of(2, guardOf(2), 3, guardOf(3));
         byte[] buffer = new byte[2048];
         try (socket) {
-            while (!isCutOff) {
+            while (true) {
                 DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
                 socket.receive(packet);
+                if (isCutOff) {
+                    continue;
+                }
                 int end = packet.getLength() - MAC_BYTES;
                 mac.update(buffer, 0, end);
                 if (!MessageDigest.isEqual(mac.doFinal(), Arrays.copyOfRange(buffer, end, packet.getLength()))) {
