@@ -1,11 +1,10 @@
 package org.quorate.ha.lrm;
 
-import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.config.Resource;
@@ -29,7 +28,7 @@ final class GuestHealth {
     /** The reports of all guests must fit into lrm_status. */
     private static final int MAX_REPORT_LENGTH = 400;
 
-    private record Check(int generation, AtomicReference<GuestExamination> result, Supplier<OptionalInt> outcome) {}
+    private record Check(int generation, JobFindings findings, Supplier<OptionalInt> outcome) {}
 
     private final HaEnvironment env;
     private Resource resource;
@@ -79,7 +78,7 @@ final class GuestHealth {
     void collectCheck() {
         if (check != null && check.outcome().get().isPresent()) {
             if (check.generation() == generation) {
-                note(requireNonNull(check.result().get()));
+                note(requireNonNullElse(check.findings().examination, GuestExamination.PASSED));
             }
             check = null;
         }
@@ -101,9 +100,9 @@ final class GuestHealth {
                 && checkedAt - runningSince >= resource.options().readySeconds() * 1000L;
         Resource checked = resource;
         long formerIo = last.activity().io();
-        AtomicReference<GuestExamination> result = new AtomicReference<>(GuestExamination.PASSED);
-        check = new Check(generation, result, workers.begin(() -> {
-            result.set(GuestExamination.of(driver, checked, isSuspect, formerIo));
+        JobFindings findings = new JobFindings();
+        check = new Check(generation, findings, workers.begin(() -> {
+            findings.examination = GuestExamination.of(driver, checked, isSuspect, formerIo);
             return JobResult.SUCCESS;
         }));
     }
