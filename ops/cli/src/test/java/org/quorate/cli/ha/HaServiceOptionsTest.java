@@ -139,14 +139,16 @@ class HaServiceOptionsTest {
 
     @Test
     void addAnnouncesTheResetsThatStorageCauses() throws IOException {
-        cluster.write("storage.cfg", "rbd: ceph\n\nrbd: mapped\n\tkrbd 1\n\nnfs: images\n\nvendor: array\n");
-        cluster.write("nodes/node1/qemu-server/100.conf", "ide2: images:iso/a.iso,media=cdrom\nscsi0: ceph:a\n");
+        cluster.write("storage.cfg", "rbd: ceph\n\nrbd: mapped\n\tkrbd yes\n\nnfs: images\n\nvendor: array\n");
+        cluster.write("nodes/node1/qemu-server/100.conf", "ide2: ceph:vm-100-cloudinit,media=cdrom\nscsi0: ceph:a\n");
+        cluster.write("nodes/node1/qemu-server/101.conf", "ide2: images:iso/a.iso,media=cdrom\nscsi0: ceph:a\n");
         cluster.write(
                 "nodes/node2/qemu-server/103.conf",
-                "tpmstate0: ceph:a\nscsi0: mapped:b\nscsi1: images:c\nscsi2: array:d\n");
+                "tpmstate0: ceph:a\nscsi0: size=1G,file=mapped:b\nscsi1: images:c\nscsi2: array:d\n");
         cluster.write("nodes/node1/lxc/200.conf", "rootfs: ceph:a\n");
 
         assertThat(cluster.run("add 100").err()).isEmpty();
+        assertThat(cluster.run("add 101").err()).contains("if a CD image on the storage images (nfs) keeps QEMU");
         assertThat(cluster.run("add 103").err())
                 .contains("is reset if", "ceph (rbd)", "mapped (rbd)", "images (nfs)", "array (vendor)");
         assertThat(cluster.run("add 200").err()).contains("ct:200 is reset, because");

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.GuestVolume;
 import org.quorate.ha.placement.RrdFigures;
 import org.quorate.ha.store.PveStore;
 import org.quorate.host.Mount;
@@ -18,8 +19,6 @@ import org.quorate.host.Mount;
  */
 record GuestRequirements(
         Inspection inspection, String node, UnaryOperator<String> files, RrdFigures figures, ZfsReplicas replicas) {
-    private static final String VOLUME = "(?:ide|sata|scsi|virtio|efidisk|tpmstate|mp)\\d+|rootfs|hookscript";
-    private static final String LOCAL_TYPE = "dir|btrfs|lvm|lvmthin|zfspool";
     private static final String OFF = "(?i:0|off|no|false)";
     private static final String DEFAULT_SCHEDULE = "*/15";
     private static final double FULL_FRACTION = 0.999;
@@ -38,23 +37,19 @@ record GuestRequirements(
         double usedBytes = figures.usedBytes(sid);
         inspection.memoryKib =
                 (long) (usedBytes > 0 ? usedBytes : RrdFigures.memoryBytes(property(config, "memory:"))) / 1024;
-        List<String> disks = Inspection.matches("(?m)^(?:" + VOLUME + "|dev\\d+): *(.+)", config);
-        inspection.needsReplicas =
-                disks.stream().map(GuestRequirements::volumeOf).anyMatch(this::needsReplica);
+        List<GuestVolume> volumes = GuestVolume.all(config);
+        inspection.needsReplicas = volumes.stream().anyMatch(this::needsReplica);
         if (inspection.isHome) {
             return;
         }
         for (String bridge : Inspection.matches("(?m)^net\\d+:.*\\bbridge=([^,\\s]+)", config)) {
             inspection.requireBridge(bridge);
         }
-        for (String disk : disks) {
-            String volume = volumeOf(disk);
-            if (volume.startsWith("/")) {
-                inspection.require("the path", volume);
-            } else if (volume.contains(":")) {
-                boolean isTpmState =
-                        config.lines().anyMatch(line -> line.startsWith("tpmstate") && line.contains(volume));
-                volume(sid, home, disk, isTpmState || !ServiceIds.migratesLive(sid));
+        for (GuestVolume volume : volumes) {
+            if (volume.isPath()) {
+                inspection.require("the path", volume.source());
+            } else if (!volume.storage().isEmpty()) {
+                volume(sid, home, volume);
             }
         }
         for (String line : Inspection.matches("(?m)^((?:hostpci|usb)\\d+:.*)", config)) {
@@ -74,34 +69,29 @@ record GuestRequirements(
         }
     }
 
-    private static String volumeOf(String disk) {
-        return disk.replaceFirst("^(?:.*\\b(?:file|volume|path)=)?([^,]*).*", "$1")
-                .strip();
-    }
-
     /** Returns the section of storage.cfg for a volume, which is empty if there is none. */
-    private String storageOf(String volume) {
-        String id = volume.split(":", 2)[0];
+    private String storageOf(GuestVolume volume) {
+        String id = volume.storage();
         String storage = section("storage.cfg", "[\\w-]+: *" + Pattern.quote(id));
         return storage.isEmpty() && id.equals("local") ? "dir: local\n path /var/lib/vz" : storage;
     }
 
-    /** The plug-in of a third party can declare its whole type as shared, which storage.cfg does not show. */
     private static boolean isLocal(String storage) {
         return !isOn(storage, "shared")
-                && (storage.matches("(?s)(" + LOCAL_TYPE + "):.*")
+                && (GuestVolume.isLocalByDefault(storage.split(":", 2)[0])
                         || property(storage, "shared").matches(OFF));
     }
 
     /** A start creates the volume of cloud-init again. */
-    private boolean needsReplica(String volume) {
+    private boolean needsReplica(GuestVolume volume) {
         String storage = storageOf(volume);
-        return storage.startsWith("zfspool:") && isLocal(storage) && !volume.endsWith("-cloudinit");
+        return storage.startsWith("zfspool:")
+                && isLocal(storage)
+                && !volume.name().endsWith("-cloudinit");
     }
 
-    private void volume(String sid, String home, String disk, boolean needsDevice) throws IOException {
-        String volume = volumeOf(disk);
-        String id = volume.substring(0, volume.indexOf(':'));
+    private void volume(String sid, String home, GuestVolume volume) throws IOException {
+        String id = volume.storage();
         String storage = storageOf(volume);
         String nodes = property(storage, "nodes");
         if (storage.isEmpty()
@@ -110,18 +100,18 @@ record GuestRequirements(
             inspection.problem("storage.cfg does not enable the storage " + id);
             return;
         }
-        new CephRequirements(inspection).volume(storage, needsDevice || isOn(storage, "krbd"));
-        String name = volume.substring(id.length() + 1);
+        new CephRequirements(inspection).volume(storage, !volume.isOpenedByQemu() || isOn(storage, "krbd"));
+        String name = volume.name();
         String path = property(storage, "path");
         Optional<String> job = needsReplica(volume) ? jobToThisNode(sid, home) : Optional.empty();
         if (job.isPresent()) {
-            replica(disk, storage, job.get());
+            replica(volume, storage, job.get());
         } else if (isLocal(storage)) {
             if (name.matches("(iso|snippets)/.*")) {
                 inspection.require("the file", path + (name.startsWith("iso") ? "/template/" : "/") + name);
             } else if (!name.contains("cloudinit")) {
                 inspection.problem(
-                        "the volume " + volume + " is neither on shared storage nor replicated to this node");
+                        "the volume " + volume.source() + " is neither on shared storage nor replicated to this node");
             }
         }
         // The volumes of these types have all their space already.
@@ -159,10 +149,9 @@ record GuestRequirements(
     }
 
     /** What no run of the job would fix is a problem, and so also stands against a planned move. */
-    private void replica(String disk, String storage, String job) {
-        String volume = volumeOf(disk);
-        if (disk.matches("(.*,)?replicate=" + OFF + "\\s*(,.*)?")) {
-            inspection.problem("the volume " + volume + " is not replicated, because it has replicate=0");
+    private void replica(GuestVolume volume, String storage, String job) {
+        if (volume.option("replicate").matches(OFF)) {
+            inspection.problem("the volume " + volume.source() + " is not replicated, because it has replicate=0");
             return;
         }
         whyIdle(job)
@@ -171,7 +160,7 @@ record GuestRequirements(
         String schedule = property(job, "schedule");
         try {
             inspection.replica(replicas.examine(
-                    volume, property(storage, "pool"), schedule.isEmpty() ? DEFAULT_SCHEDULE : schedule));
+                    volume.source(), property(storage, "pool"), schedule.isEmpty() ? DEFAULT_SCHEDULE : schedule));
         } catch (IOException e) {
             inspection.untested("the replicas cannot be listed: " + e.getMessage());
         }

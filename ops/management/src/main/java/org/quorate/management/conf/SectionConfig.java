@@ -39,6 +39,11 @@ public record SectionConfig(String type, String id, Map<String, String> properti
         return properties.getOrDefault(key, "");
     }
 
+    /** Returns whether a flag is set. */
+    public boolean isOn(String key) {
+        return isTrue(text(key));
+    }
+
     /** Returns whether a value is one of Proxmox's spellings of true. */
     public static boolean isTrue(String value) {
         return value.matches("(?i)1|on|yes|true");

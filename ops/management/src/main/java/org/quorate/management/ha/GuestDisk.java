@@ -1,33 +1,23 @@
 package org.quorate.management.ha;
 
 import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
-import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.GuestVolume;
 import org.quorate.ha.store.PveStore;
 import org.quorate.management.conf.SectionConfig;
 
 /**
- * A writable disk of a guest on a storage that other nodes can write to.
+ * A disk or an ISO image of a guest on a storage that other nodes can write to.
  *
  * @param storage the id and the type, such as {@code ceph (rbd)}
  */
-record GuestDisk(String storage, Client client) {
-    /** What sends the writes to the storage. */
+record GuestDisk(String storage, Client client, boolean isWritable) {
+    /** What sends the requests to the storage. */
     enum Client {
         /** QEMU has a client of its own, which dies with it. */
         QEMU,
         KERNEL,
         FUSE
     }
-
-    /** Any other type in storage.cfg may be shared without the flag {@code shared}, because plug-ins declare that themselves. */
-    private static final Set<String> LOCAL_TYPES = Set.of("dir", "btrfs", "lvm", "lvmthin", "zfspool");
-
-    /** A line of a guest's file for a writable disk, with its key and the id of its storage. */
-    private static final Pattern DISK = Pattern.compile(
-            "^(rootfs|(?:efidisk|ide|mp|sata|scsi|tpmstate|virtio)\\d+):(?!.*media=cdrom) *(?:file=|volume=)?([\\w.-]+):",
-            Pattern.MULTILINE);
 
     /** Reads the configuration of a guest, wherever it is. Other services have none. */
     static List<GuestDisk> sharedOf(String sid, HaFiles files, HaHost host) {
@@ -38,31 +28,26 @@ record GuestDisk(String storage, Client client) {
         List<SectionConfig> shared = SectionConfig.parse(
                         host.files().read("storage.cfg").orElse(""))
                 .stream()
-                .filter(storage -> !LOCAL_TYPES.contains(storage.type())
-                        || storage.text("shared").equals("1"))
+                .filter(storage -> !GuestVolume.isLocalByDefault(storage.type()) || storage.isOn("shared"))
                 .toList();
-        return DISK.matcher(host.files().read(PveStore.guestPath(sid, home)).orElse(""))
-                .results()
+        return GuestVolume.all(host.files().read(PveStore.guestPath(sid, home)).orElse("")).stream()
+                .filter(GuestVolume::isDisk)
                 .flatMap(disk -> shared.stream()
-                        .filter(storage -> storage.id().equals(disk.group(2)))
+                        .filter(storage -> storage.id().equals(disk.storage()))
                         .map(storage -> new GuestDisk(
                                 storage.id() + " (" + storage.type() + ")",
-                                clientOf(
-                                        storage,
-                                        ServiceIds.migratesLive(sid)
-                                                && !disk.group(1).startsWith("tpmstate")))))
+                                clientOf(storage, disk.isOpenedByQemu()),
+                                !disk.option("media").equals("cdrom"))))
                 .distinct()
                 .toList();
     }
 
     /** The type {@code zfs} is ZFS over iSCSI. */
     private static Client clientOf(SectionConfig storage, boolean isOpenedByQemu) {
-        if (storage.text("fuse").equals("1")) {
+        if (storage.isOn("fuse")) {
             return Client.FUSE;
         }
-        return isOpenedByQemu
-                        && storage.type().matches("rbd|iscsidirect|zfs")
-                        && !storage.text("krbd").equals("1")
+        return isOpenedByQemu && storage.type().matches("rbd|iscsidirect|zfs") && !storage.isOn("krbd")
                 ? Client.QEMU
                 : Client.KERNEL;
     }

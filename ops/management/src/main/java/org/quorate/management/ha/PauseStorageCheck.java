@@ -27,6 +27,7 @@ record PauseStorageCheck(HaFiles files, HaHost host) {
 
     private Optional<String> configured(String sid) {
         return GuestDisk.sharedOf(sid, files, host).stream()
+                .filter(GuestDisk::isWritable)
                 .map(GuestDisk::storage)
                 .findFirst();
     }

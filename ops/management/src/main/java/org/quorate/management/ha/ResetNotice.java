@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.ResourceType;
 import org.quorate.ha.ServiceIds;
@@ -22,18 +23,14 @@ record ResetNotice(HaFiles files, HaHost host) {
         if (chosen == OnIsolation.RESET) {
             // The examination of a unit has said so. A container on local storage is added as silently as by Proxmox,
             // which resets too.
-            return disks.isEmpty()
+            return disks.stream().noneMatch(GuestDisk::isWritable)
                     ? List.of()
                     : List.of("A node that is cut off with " + sid + " is reset, because it has on-isolation reset.");
         }
         List<String> notes = new ArrayList<>();
         for (GuestDisk disk : disks) {
-            String prefix = "A node that is cut off with " + sid + " is reset";
-            if (disk.client() == GuestDisk.Client.FUSE) {
-                notes.add(prefix + ", because the storage " + disk.storage() + " is a FUSE file system.");
-            } else if (disk.client() == GuestDisk.Client.KERNEL) {
-                notes.add(prefix + " if its kernel cannot finish the writes to the storage " + disk.storage() + '.');
-            }
+            causeOfReset(disk)
+                    .ifPresent(cause -> notes.add("A node that is cut off with " + sid + " is reset" + cause + '.'));
         }
         Map<String, List<String>> nodesByCondition = new LinkedHashMap<>();
         files.members.presence().forEach((node, isPresent) -> {
@@ -53,5 +50,19 @@ record ResetNotice(HaFiles files, HaHost host) {
         nodesByCondition.forEach((condition, nodes) ->
                 notes.add("An isolation resets " + String.join(", ", nodes) + " if " + condition + '.'));
         return notes;
+    }
+
+    private static Optional<String> causeOfReset(GuestDisk disk) {
+        String storage = "the storage " + disk.storage();
+        if (disk.client() == GuestDisk.Client.QEMU) {
+            return Optional.empty();
+        } else if (!disk.isWritable()) {
+            return Optional.of(
+                    " if a CD image on " + storage + " keeps QEMU from exiting, and later writes cannot be ruled out");
+        }
+        return Optional.of(
+                disk.client() == GuestDisk.Client.FUSE
+                        ? ", because " + storage + " is a FUSE file system"
+                        : " if its kernel cannot finish the writes to " + storage);
     }
 }

@@ -2,11 +2,10 @@ package org.quorate.management.rolling;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.GuestVolume;
 import org.quorate.ha.status.GuestReport;
 import org.quorate.management.conf.SectionConfig;
 import org.quorate.management.host.EtcPve;
@@ -70,18 +69,18 @@ final class MigrationCheck {
     }
 
     private static Optional<String> ofContainer(String key, String value) {
-        return key.matches("rootfs|mp\\d+") && isUnsharedPath(options(value, "volume"), "volume")
+        return key.matches("rootfs|mp\\d+") && isUnsharedPath(GuestVolume.parse(key, value))
                 ? Optional.of("is a bind or device mount point; add shared=1 if every node has it")
                 : Optional.empty();
     }
 
     private Optional<String> ofVm(String key, String value) {
         if (key.matches(DRIVE)) {
-            return ofDrive(options(value, "file"));
+            return ofDrive(GuestVolume.parse(key, value));
         }
         boolean isTiedToHost = switch (key.replaceFirst("\\d+$", "")) {
-            case "usb" -> !options(value, "host").getOrDefault("host", "").equalsIgnoreCase("spice");
-            case "hostpci" -> !migratesLive(options(value, "host").getOrDefault("mapping", ""));
+            case "usb" -> !value.matches("(?i)(.*,)?(host=)?spice(,.*)?");
+            case "hostpci" -> !migratesLive(value.replaceFirst("(?:.*,)?mapping=([^,]*).*|.*", "$1"));
             case "serial" -> !value.equals("socket");
             case "parallel", "virtiofs", "ivshmem", "amd-sev", "intel-tdx" -> true;
             default -> false;
@@ -89,45 +88,31 @@ final class MigrationCheck {
         return isTiedToHost ? Optional.of("rules out a live migration; remove it, or stop the VM") : Optional.empty();
     }
 
-    private Optional<String> ofDrive(Map<String, String> drive) {
-        String volume = drive.getOrDefault("file", "");
-        if (volume.equals("cdrom") || isUnsharedPath(drive, "file")) {
+    private Optional<String> ofDrive(GuestVolume drive) {
+        if (drive.source().equals("cdrom") || isUnsharedPath(drive)) {
             return Optional.of("is a device or file of the host; remove it, or add shared=1 if every node has it");
         }
-        String[] parts = volume.split(":", 2);
-        return parts.length == 2 && parts[1].startsWith("iso/") && isLocal(parts[0])
+        return drive.name().startsWith("iso/") && isLocal(drive.storage())
                 ? Optional.of("has an ISO on storage that is not shared; eject it")
                 : Optional.empty();
     }
 
-    /** Only these built-in types can hold an ISO locally. The storage {@code local} exists even without a section. */
+    /** The storage {@code local} exists even without a section. */
     private boolean isLocal(String storage) {
         return storages.stream()
                 .filter(section -> section.id().equals(storage))
                 .findFirst()
-                .map(section -> section.type().matches("dir|btrfs") && !SectionConfig.isTrue(section.text("shared")))
+                .map(section -> GuestVolume.isLocalByDefault(section.type()) && !section.isOn("shared"))
                 .orElse(storage.equals("local"));
     }
 
     /** The header of a mapping is only its name. */
     private boolean migratesLive(String mapping) {
         return SectionConfig.parse(pciMappings.replaceAll("(?m)^(?=[\\w.-]+[ \t]*$)", "pci: ")).stream()
-                .anyMatch(section ->
-                        section.id().equals(mapping) && SectionConfig.isTrue(section.text("live-migration-capable")));
+                .anyMatch(section -> section.id().equals(mapping) && section.isOn("live-migration-capable"));
     }
 
-    private static boolean isUnsharedPath(Map<String, String> options, String key) {
-        return options.getOrDefault(key, "").startsWith("/")
-                && !SectionConfig.isTrue(options.getOrDefault("shared", ""));
-    }
-
-    /** Parses {@code VALUE,KEY=VALUE}, in which a value without a key has the default one. */
-    private static Map<String, String> options(String text, String defaultKey) {
-        Map<String, String> options = new HashMap<>();
-        for (String option : text.split(",")) {
-            String[] pair = option.strip().split("=", 2);
-            options.put(pair.length == 2 ? pair[0] : defaultKey, pair[pair.length - 1]);
-        }
-        return options;
+    private static boolean isUnsharedPath(GuestVolume volume) {
+        return volume.isPath() && !SectionConfig.isTrue(volume.option("shared"));
     }
 }

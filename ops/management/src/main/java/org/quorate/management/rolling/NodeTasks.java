@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.quorate.host.ProcStat;
 import org.quorate.host.ProxmoxTaskLog;
 import org.quorate.management.spi.FileAccess;
 
@@ -19,9 +20,6 @@ record NodeTasks(FileAccess files) {
     static final String STARTS = "qmstart|vzstart";
 
     private static final String CONSOLE = "(vnc|spice|term)(proxy|shell)";
-
-    /** The index of the start time in {@code /proc/PID/stat}, counted from the field after the name. */
-    private static final int START_TIME_FIELD = 19;
 
     /**
      * Returns the running tasks, such as {@code vzdump 100}, except consoles. A reboot would kill any of them, and one that ends while
@@ -42,15 +40,12 @@ record NodeTasks(FileAccess files) {
     /** The list keeps a task that has ended or was killed, and another process may have its id by now. */
     private boolean isAlive(ProxmoxTaskLog task) throws IOException {
         String[] upid = task.upid().split(":");
-        String stat = files.text(Path.of("/proc", decimal(upid[2]), "stat"));
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ");
-        return fields.length > START_TIME_FIELD
-                && !fields[0].equals("Z")
-                && fields[START_TIME_FIELD].equals(decimal(upid[3]));
-    }
-
-    private static String decimal(String hex) {
-        return new BigInteger(hex, 16).toString();
+        String text = files.text(Path.of("/proc", new BigInteger(upid[2], 16).toString(), "stat"));
+        if (text.isEmpty()) {
+            return false;
+        }
+        ProcStat stat = new ProcStat(text);
+        return !stat.hasExited() && BigInteger.valueOf(stat.startTicks()).equals(new BigInteger(upid[3], 16));
     }
 
     /**

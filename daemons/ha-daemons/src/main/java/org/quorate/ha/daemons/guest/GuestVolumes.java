@@ -10,15 +10,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Pattern;
+import org.quorate.ha.config.GuestVolume;
 
 /** Finds out whether the volumes of a guest can be read. Any thread may call it. */
 final class GuestVolumes {
-    /** A drive or a mount point. Its volume is the value without a key, or that of {@code file} or {@code volume}. */
-    private static final Pattern VOLUME = Pattern.compile(
-            "^(?:(?:ide|sata|scsi|virtio|efidisk|tpmstate|mp)[0-9]+|rootfs):[ \\t]*(?:[^,\\n]*=[^,\\n]*,)*?(?:file=|volume=)?([^,=\\n]+)(?:,|$)",
-            Pattern.MULTILINE);
-
     private final ProxmoxPerl perl;
     private final Duration timeout;
 
@@ -30,19 +25,13 @@ final class GuestVolumes {
         this.timeout = timeout;
     }
 
-    /** Returns the volumes and paths in the main part of a guest's file. */
-    static List<String> in(String file) {
-        return VOLUME.matcher(file.split("(?m)^\\[", 2)[0])
-                .results()
-                .map(line -> line.group(1).strip())
-                .filter(volume -> !volume.equals("none") && !volume.equals("cdrom"))
-                .toList();
-    }
-
     /** Returns why a volume of the guest with this file cannot be read. */
     Optional<String> problem(String sid, String file) {
         List<String> arguments = new ArrayList<>(List.of("read"));
-        arguments.addAll(in(file));
+        GuestVolume.current(file).stream()
+                .filter(GuestVolume::isDisk)
+                .map(GuestVolume::source)
+                .forEach(arguments::add);
         FutureTask<Boolean> read = new FutureTask<>(() -> {
             try {
                 perl.runTask(arguments, _ -> {});
