@@ -22,3 +22,8 @@ volume() {
 drain() {
     dd if=$iso of=/dev/null iflag=direct bs=64k count=1 status=none
 }
+
+# On a machine with several CPUs, another thread than the leader usually closes the files, and the kernel then hides the process.
+let_the_leader_exit_first() {
+    chrt --fifo --pid 1 "$(cat /run/qemu-server/100.pid)"
+}

@@ -77,6 +77,7 @@ class StorageContainmentTest {
         assertThat(rig().story("run")).contains("RUNNING");
         rig().onNode("start_vm " + DIRECT);
         rig().onNode("check_vm");
+        rig().onNode("let_the_leader_exit_first");
 
         assertThat(awaitTakeover(Cut.ALL_NETWORKS).wasReset()).isFalse();
     }

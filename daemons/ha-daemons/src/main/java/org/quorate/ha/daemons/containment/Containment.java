@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.ResourceType;
-import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.spi.ResourceContainment;
 import org.quorate.ha.daemons.systemd.SystemdDriver;
 import org.quorate.ha.daemons.systemd.UnitStatus;
@@ -38,7 +37,8 @@ final class Containment {
     private final List<GuardedService> services;
     private final boolean canReset;
     private final Systemctl systemctl = Systemctl.LOCAL;
-    private final SharedStorage storage = new SharedStorage(Path.of("/"));
+    private final HungExits exits;
+    private final SharedStorage storage;
     private final EscapeCheck escapes = new EscapeCheck(systemctl, Path.of("/"));
     private final Consumer<String> progress;
     private final Consumer<String> log;
@@ -63,10 +63,13 @@ final class Containment {
             List<GuardedService> services,
             boolean isIsolation,
             boolean canReset,
+            HungExits exits,
             Consumer<String> progress,
             Consumer<String> log) {
         this.services = services;
         this.canReset = canReset;
+        this.exits = exits;
+        storage = new SharedStorage(Path.of("/"), exits);
         this.progress = progress;
         this.log = log;
         this.isIsolation = isIsolation;
@@ -110,7 +113,7 @@ final class Containment {
         List<ServiceProcesses> toKill =
                 running.stream().filter(each -> !remainsPaused(each)).toList();
         toKill.forEach(each -> noteKilled(each.service()));
-        disconnect(Stream.concat(groupsOf(toKill).stream(), tasks.stream()).toList());
+        disconnect(toKill, tasks);
         park();
         stop(toKill);
         GuestTaskGroup.kill(tasks);
@@ -200,12 +203,17 @@ final class Containment {
         }
     }
 
-    private void disconnect(List<ControlGroup> groups) throws IOException {
+    private void disconnect(List<ServiceProcesses> toKill, List<ControlGroup> tasks) throws IOException {
+        List<ControlGroup> groups =
+                Stream.concat(groupsOf(toKill).stream(), tasks.stream()).toList();
+        // QEMU acts only on files that it has open. It may be waiting for a read of its ISO image.
+        Set<ControlGroup> vms = Set.copyOf(
+                groupsOf(toKill.stream().filter(ServiceProcesses::isVm).toList()));
         // A process that hangs in the kernel is killed all the same. It keeps its cgroup from becoming empty.
         boolean _ = awaitFrozen(groups);
         List<ControlGroup> all = new ArrayList<>();
         for (ControlGroup group : groups) {
-            storage.noteOpenFiles(group.pids());
+            storage.noteOpenFiles(group, !vms.contains(group) && !group.isFrozen());
             all.addAll(group.tree());
         }
         progress.accept("the connections of the services are being aborted");
@@ -283,9 +291,7 @@ final class Containment {
 
     /** The exit of a container or a unit could also hold up the end of its own mounts, or its stop commands. */
     private boolean hangsHarmlessly(ServiceProcesses each) throws IOException {
-        return ServiceIds.type(each.service().sid()).equals("vm")
-                && !each.runs()
-                && storage.exits().areHarmless(each.groups().getFirst().pids());
+        return each.isVm() && !each.runs() && exits.areHarmless(each.groups().getFirst());
     }
 
     /** Resumes services. */

@@ -29,7 +29,7 @@ public record ContainmentCheck(Systemctl systemctl, GuestStartBarrier barrier) i
         }
         for (ServiceProcesses each : ServiceProcesses.of(contained.services(), systemctl)) {
             String sid = each.service().sid();
-            boolean executes = hasUnfrozenProcess(each.groups(), Path.of("/proc"));
+            boolean executes = hasUnfrozenProcess(each.groups(), each.isVm(), Path.of("/proc"));
             // The stop command of a paused unit runs in its cgroup, as at a shutdown.
             if (contained.paused().contains(sid) ? each.runs() && executes : each.runs() || executes) {
                 returned.add(sid);
@@ -46,8 +46,8 @@ public record ContainmentCheck(Systemctl systemctl, GuestStartBarrier barrier) i
         return task.map(name -> new Violation(Set.of(), "'" + name + "' may act on a guest"));
     }
 
-    /** A process that {@linkplain HungExits hangs in its exit} does not count. */
-    static boolean hasUnfrozenProcess(List<ControlGroup> groups, Path proc) throws IOException {
+    /** A VM may {@linkplain HungExits hang in its exit}. The exit of another service may be waiting for its last writes. */
+    static boolean hasUnfrozenProcess(List<ControlGroup> groups, boolean isVm, Path proc) throws IOException {
         for (ControlGroup group : groups) {
             Set<String> pids = new HashSet<>(group.pids());
             for (ControlGroup below : group.tree()) {
@@ -57,7 +57,7 @@ public record ContainmentCheck(Systemctl systemctl, GuestStartBarrier barrier) i
             }
             // A frozen process may have been killed between the two readings.
             for (String pid : group.pids()) {
-                if (pids.contains(pid) && !HungExits.isExiting(proc.resolve(pid))) {
+                if (pids.contains(pid) && !(isVm && HungExits.isExiting(proc.resolve(pid)))) {
                     return true;
                 }
             }

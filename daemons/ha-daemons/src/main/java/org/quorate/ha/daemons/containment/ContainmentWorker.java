@@ -1,6 +1,7 @@
 package org.quorate.ha.daemons.containment;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +24,7 @@ public final class ContainmentWorker {
 
     private final Executor thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("containment").factory());
+    private final HungExits exits = new HungExits(Path.of("/proc"));
     private final Consumer<String> log;
     private final AtomicInteger orders = new AtomicInteger();
     private volatile String obstacle = "";
@@ -56,7 +58,7 @@ public final class ContainmentWorker {
      */
     public void contain(
             List<GuardedService> services, boolean isIsolation, boolean canReset, Consumer<Set<String>> verified) {
-        Containment containment = new Containment(services, isIsolation, canReset, text -> obstacle = text, log);
+        Containment containment = new Containment(services, isIsolation, canReset, exits, text -> obstacle = text, log);
         if (isIdle()) {
             // Without a lease, the guard asks for the reason before the first attempt has begun.
             obstacle = "the containment has only just begun";

@@ -84,6 +84,10 @@ record ServiceProcesses(
                                 .allMatch(each -> each.activeState().matches("active|reloading")));
     }
 
+    boolean isVm() {
+        return ServiceIds.type(service.sid()).equals("vm");
+    }
+
     /** Returns the unit that runs the service and its active parts, in the order in which they are stopped. A guest has none. */
     List<String> units() {
         if (family == null) {

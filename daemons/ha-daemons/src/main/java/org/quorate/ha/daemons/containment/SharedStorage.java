@@ -59,19 +59,14 @@ final class SharedStorage {
     }
 
     /** Examines the machine whose /proc, /sys, /dev and /etc are below this directory. */
-    SharedStorage(Path root) {
-        this(root, "sync");
+    SharedStorage(Path root, HungExits exits) {
+        this(root, exits, "sync");
     }
 
-    SharedStorage(Path root, String syncProgram) {
+    SharedStorage(Path root, HungExits exits, String syncProgram) {
         this.root = root;
+        this.exits = exits;
         this.syncProgram = syncProgram;
-        exits = new HungExits(root.resolve("proc"));
-    }
-
-    /** Returns what {@link #noteOpenFiles} has found out about processes that may hang in their exit. */
-    HungExits exits() {
-        return exits;
     }
 
     /** A node can have hundreds of guests and of disks, so one snapshot serves all services. */
@@ -104,17 +99,25 @@ final class SharedStorage {
         return all;
     }
 
-    /** Notes the file systems and block devices that these frozen processes have open. It touches none of them. */
-    void noteOpenFiles(List<String> pids) throws IOException {
+    /**
+     * Notes the file systems and block devices that the processes of a frozen cgroup have open. It touches none of them.
+     *
+     * @param isInSystemCall whether one of them waits in the kernel, and may have sent a request that needs no open file
+     */
+    void noteOpenFiles(ControlGroup group, boolean isInSystemCall) throws IOException {
         Snapshot storage = beforeKill();
         // An exit can also hang on a mount that is read-only.
         if (storage.isAllLocal()
                 && storage.node().mounts().stream().map(Mount::type).noneMatch(NodeStorage::isSharedType)) {
             return;
         }
-        for (String pid : pids) {
+        exits.forgetExited();
+        for (String pid : group.pids()) {
             try {
-                noteDescriptors(pid, storage);
+                if (isInSystemCall && !exits.isNoted(pid)) {
+                    noteWritableMounts(pid);
+                }
+                noteDescriptors(group, pid, storage);
             } catch (IOException exited) {
                 // Unless an earlier attempt has seen its files, its writes may be under way on any of those that a
                 // flush reaches.
@@ -126,10 +129,20 @@ final class SharedStorage {
     }
 
     /**
+     * A worker has only read a spool file on NFS, and is renaming it when the network fails. The kill ends its wait, but the request stays
+     * in the kernel's socket, and would arrive after the takeover. No page is dirty, so only an answer from the server rules that out.
+     */
+    private void noteWritableMounts(String pid) throws IOException {
+        Mount.seenBy(root.resolve("proc/" + pid)).stream()
+                .filter(mount -> !mount.isReadOnly() && NodeStorage.isSharedType(mount.type()))
+                .forEach(mount -> usedFileSystems.add(mount.device()));
+    }
+
+    /**
      * A descriptor that is read-only, such as that of an attached ISO image, has no write in flight, so its server need not answer. Dirty
      * pages from another descriptor that was closed are covered like those of all storage that is not noted.
      */
-    private void noteDescriptors(String pid, Snapshot storage) throws IOException {
+    private void noteDescriptors(ControlGroup group, String pid, Snapshot storage) throws IOException {
         Path process = root.resolve("proc/" + pid);
         List<OpenDescriptor> descriptors = OpenDescriptor.of(process);
         Set<String> mountIds = new HashSet<>();
@@ -154,7 +167,7 @@ final class SharedStorage {
         Stream.concat(seen.stream(), storage.mounts().stream())
                 .filter(mount -> mountIds.contains(mount.id()))
                 .forEach(mount -> usedFileSystems.add(mount.device()));
-        exits.note(pid, descriptors, storage.node());
+        exits.note(group, pid, descriptors, storage.node());
     }
 
     /**

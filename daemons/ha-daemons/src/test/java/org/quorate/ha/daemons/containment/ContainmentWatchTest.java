@@ -64,22 +64,25 @@ class ContainmentWatchTest {
         List<ControlGroup> groups = List.of(new ControlGroup(unit));
         cgroup(unit, "0", "");
         cgroup(unit.resolve("parked"), "1", "10\n");
-        assertThat(ContainmentCheck.hasUnfrozenProcess(groups, proc)).isFalse();
+        assertThat(ContainmentCheck.hasUnfrozenProcess(groups, true, proc)).isFalse();
         cgroup(unit, "0", "11\n");
-        assertThat(ContainmentCheck.hasUnfrozenProcess(groups, proc)).isTrue();
+        assertThat(ContainmentCheck.hasUnfrozenProcess(groups, true, proc)).isTrue();
         cgroup(unit, "1", "11\n");
-        assertThat(ContainmentCheck.hasUnfrozenProcess(groups, proc)).isFalse();
+        assertThat(ContainmentCheck.hasUnfrozenProcess(groups, true, proc)).isFalse();
     }
 
     @Test
-    void aProcessThatHangsInItsExitHasNotComeBack(@TempDir Path scope, @TempDir Path proc) throws IOException {
+    void aVmThatHangsInItsExitHasNotComeBack(@TempDir Path scope, @TempDir Path proc) throws IOException {
         List<ControlGroup> groups = List.of(new ControlGroup(scope));
         cgroup(scope, "0", "11\n");
         Path stat = Files.createDirectories(proc.resolve("11/task/11")).resolve("stat");
         Files.writeString(stat, "11 (kvm) D 1 11 11 0 -1 4194304");
-        assertThat(ContainmentCheck.hasUnfrozenProcess(groups, proc)).isTrue();
+        assertThat(ContainmentCheck.hasUnfrozenProcess(groups, true, proc)).isTrue();
         Files.writeString(stat, "11 (kvm) D 1 11 11 0 -1 4194308");
-        assertThat(ContainmentCheck.hasUnfrozenProcess(groups, proc)).isFalse();
+        assertThat(ContainmentCheck.hasUnfrozenProcess(groups, false, proc))
+                .as("a unit")
+                .isTrue();
+        assertThat(ContainmentCheck.hasUnfrozenProcess(groups, true, proc)).isFalse();
     }
 
     private static void cgroup(Path directory, String freeze, String pids) throws IOException {

@@ -58,7 +58,7 @@ class KilledWriterTest {
         losetup --find --show array/lun
         """);
         sh("cp -a " + disk + " dev");
-        storage = new SharedStorage(root);
+        storage = new SharedStorage(root, new HungExits(root.resolve("proc")));
     }
 
     @AfterEach
@@ -94,7 +94,7 @@ class KilledWriterTest {
         for (String pid : guest.group().pids()) {
             sh("ln -s /proc/" + pid + " proc");
         }
-        storage.noteOpenFiles(guest.group().pids());
+        storage.noteOpenFiles(guest.group(), false);
     }
 
     private boolean hasArrived() throws IOException {
@@ -133,7 +133,7 @@ class KilledWriterTest {
         guest.killAndWait();
         assertThatIOException()
                 .as("unobserved")
-                .isThrownBy(new SharedStorage(root)::settle)
+                .isThrownBy(new SharedStorage(root, new HungExits(root.resolve("proc")))::settle)
                 .withMessageContaining("still in flight");
         assertContainedOnlyAfterTheWrite("still in flight");
     }

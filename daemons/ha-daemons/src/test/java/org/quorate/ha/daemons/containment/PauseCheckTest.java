@@ -67,7 +67,11 @@ class PauseCheckTest {
     }
 
     private void examine() throws IOException {
-        new OpenFiles(root.resolve("proc"), new SharedStorage(root), () -> isOverdue).requireLocal("7");
+        new OpenFiles(
+                        root.resolve("proc"),
+                        new SharedStorage(root, new HungExits(root.resolve("proc"))),
+                        () -> isOverdue)
+                .requireLocal("7");
     }
 
     private void assertKilled(String reason) {

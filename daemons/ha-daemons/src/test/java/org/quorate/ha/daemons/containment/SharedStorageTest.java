@@ -29,6 +29,13 @@ class SharedStorageTest {
     @TempDir
     Path root;
 
+    private HungExits exits = new HungExits(Path.of("/nonexistent"));
+
+    /** Returns the cgroup of process 7. */
+    private ControlGroup scope() {
+        return new ControlGroup(root.resolve("scope"));
+    }
+
     private void write(String path, String content) throws IOException {
         Files.createDirectories(root.resolve(path).resolveSibling(""));
         Files.writeString(root.resolve(path), content);
@@ -58,7 +65,7 @@ class SharedStorageTest {
         assertThat(suspect("30 20 8:16 / /srv/my\\040data rw shared:5 - xfs /dev/sdb rw,attr2\n"))
                 .contains("/srv/my data");
         assertThatIOException()
-                .isThrownBy(new SharedStorage(root)::settle)
+                .isThrownBy(new SharedStorage(root, new HungExits(root.resolve("proc")))::settle)
                 .withMessageStartingWith("/dev/sdb is still mounted on /srv/my data");
         assertThat(suspect("30 20 8:16 / /srv/data ro - xfs /dev/sdb ro\n")).isEmpty();
     }
@@ -152,7 +159,9 @@ class SharedStorageTest {
         write("proc/self/mountinfo", ROOT + mounts);
         write("sync", "#!/bin/sh\necho \"[$*]\" >>\"$0.calls\"\n" + command + "\n");
         assertThat(root.resolve("sync").toFile().setExecutable(true)).isTrue();
-        return new SharedStorage(root, root.resolve("sync").toString());
+        write("scope/cgroup.procs", "7\n");
+        exits = new HungExits(root.resolve("proc"));
+        return new SharedStorage(root, exits, root.resolve("sync").toString());
     }
 
     private void openOnNfs(String... targets) throws IOException {
@@ -175,7 +184,7 @@ class SharedStorageTest {
         assertThat(root.resolve("sync.calls")).doesNotExist();
         SharedStorage storage = storage(NFS, "");
         openOnNfs("/mnt/a b/image");
-        storage.noteOpenFiles(List.of("7"));
+        storage.noteOpenFiles(scope(), false);
         storage.settle();
         assertThat(root.resolve("sync.calls")).hasContent("[--file-system -- /mnt/a b]");
     }
@@ -204,18 +213,24 @@ class SharedStorageTest {
         openOnNfs("/mnt/a b/debian.iso");
         write("proc/7/fdinfo/0", "pos:\t0\nflags:\t02100000\nmnt_id:\t30\n");
         SharedStorage clean = storage(NFS, "[ $# = 0 ]");
-        clean.noteOpenFiles(List.of("7"));
+        clean.noteOpenFiles(scope(), false);
         assertThatNoException().isThrownBy(clean::settle);
         assertThatIOException().isThrownBy(storage(NFS, "exit 1")::settle);
 
         write("proc/7/fdinfo/0", "pos:\t0\nflags:\t02100002\nmnt_id:\t30\n");
         SharedStorage written = storage(NFS, "[ $# = 0 ]");
-        written.noteOpenFiles(List.of("7"));
+        written.noteOpenFiles(scope(), false);
         assertThatIOException().isThrownBy(written::settle);
     }
 
     private void task(String directory, boolean isExiting) throws IOException {
-        write("proc/" + directory + "/stat", "7 (kvm) D 1 7 7 0 -1 " + (isExiting ? 4 : 0));
+        stat(directory, "D", isExiting, 2);
+    }
+
+    private void stat(String directory, String state, boolean isExiting, int threads) throws IOException {
+        write(
+                "proc/" + directory + "/stat",
+                "7 (kvm) %s 1 7 7 0 -1 %d 0 0 0 0 0 0 0 0 20 0 %d 0 4711".formatted(state, isExiting ? 4 : 0, threads));
     }
 
     /** Notes the files of process 7, and lets it lose them in its exit, which the next attempt finds. */
@@ -223,11 +238,11 @@ class SharedStorageTest {
         SharedStorage storage = storage(mounts, "[ $# = 0 ]");
         write("proc/7/mountinfo", ROOT + mounts);
         task("7", false);
-        storage.noteOpenFiles(List.of("7"));
+        storage.noteOpenFiles(scope(), false);
         task("7", true);
         task("7/task/7", true);
         Files.delete(root.resolve("proc/7/mountinfo"));
-        storage.noteOpenFiles(List.of("7"));
+        storage.noteOpenFiles(scope(), false);
         return storage;
     }
 
@@ -241,13 +256,21 @@ class SharedStorageTest {
         for (String mounts : List.of(NFS, NFS.replace(" rw", " ro"))) {
             SharedStorage storage = killed(mounts);
             task("7/task/8", false);
-            assertThat(storage.exits().areHarmless(List.of("7")))
+            assertThat(exits.areHarmless(scope()))
                     .as("with a thread in a system call")
                     .isFalse();
             task("7/task/8", true);
-            assertThat(storage.exits().areHarmless(List.of("7"))).isTrue();
-            assertThat(storage.exits().areHarmless(List.of()))
-                    .as("without a visible process")
+            assertThat(exits.areHarmless(scope())).isTrue();
+
+            stat("7", "Z", true, 2);
+            write("scope/cgroup.procs", "");
+            new SharedStorage(root, exits).noteOpenFiles(scope(), false);
+            assertThat(exits.areHarmless(scope()))
+                    .as("without its leader, in a later containment")
+                    .isTrue();
+            stat("7", "Z", true, 1);
+            assertThat(exits.areHarmless(scope()))
+                    .as("if something unknown populates the cgroup")
                     .isFalse();
             assertThatNoException().isThrownBy(storage::settle);
         }
@@ -258,8 +281,30 @@ class SharedStorageTest {
         for (String target : List.of("/mnt/a b/disk.raw", "/dev/vfio/vfio")) {
             Files.deleteIfExists(root.resolve("proc/7/fd/0"));
             openOnNfs(target);
-            assertThat(killed(NFS).exits().areHarmless(List.of("7"))).as(target).isFalse();
+            SharedStorage _ = killed(NFS);
+            assertThat(exits.areHarmless(scope())).as(target).isFalse();
         }
+    }
+
+    @Test
+    void aProcessWithoutAnImageExplainsNoHang() throws IOException {
+        openOnNfs("/dev/null");
+        SharedStorage _ = killed(NFS);
+        assertThat(exits.areHarmless(scope())).isFalse();
+    }
+
+    @Test
+    void aProcessThatHangsInTheKernelNeedsAnAnswerFromEachServerThatItCanWriteTo() throws IOException {
+        openOnNfs("/mnt/a b/spool/job");
+        write("proc/7/fdinfo/0", "flags:\t0100000\nmnt_id:\t30\n");
+        SharedStorage renaming = storage(NFS, "[ $# = 0 ]");
+        renaming.noteOpenFiles(scope(), true);
+        assertThatIOException().isThrownBy(renaming::settle);
+
+        write("proc/7/mountinfo", ROOT + NFS.replace("b rw", "b ro"));
+        SharedStorage reading = storage(NFS, "[ $# = 0 ]");
+        reading.noteOpenFiles(scope(), true);
+        assertThatNoException().isThrownBy(reading::settle);
     }
 
     @Test
@@ -268,8 +313,8 @@ class SharedStorageTest {
         openOnNfs();
         task("7", true);
         task("7/task/7", true);
-        storage.noteOpenFiles(List.of("7"));
-        assertThat(storage.exits().areHarmless(List.of("7"))).isFalse();
+        storage.noteOpenFiles(scope(), false);
+        assertThat(exits.areHarmless(scope())).isFalse();
     }
 
     @Test
@@ -284,11 +329,11 @@ class SharedStorageTest {
         write("proc/7/fdinfo/0", "flags:\t01\nmnt_id:\t31\n");
         Path directory = Files.createSymbolicLink(root.resolve("proc/7/cwd"), Path.of("/"));
         SharedStorage storage = storage(mounts, "");
-        storage.noteOpenFiles(List.of("7"));
+        storage.noteOpenFiles(scope(), false);
         assertThatNoException().isThrownBy(storage::settle);
 
         write("proc/7/fdinfo/0", "flags:\t01\nmnt_id:\t30\n");
-        storage.noteOpenFiles(List.of("7"));
+        storage.noteOpenFiles(scope(), false);
         assertThatIOException().isThrownBy(storage::settle).withMessageContaining("FUSE file system on /mnt/cloud");
         write("proc/self/mountinfo", ROOT);
         assertThatNoException().isThrownBy(storage::settle);
@@ -297,7 +342,7 @@ class SharedStorageTest {
         Files.delete(directory);
         Files.createSymbolicLink(directory, Path.of("/mnt/cloud/work"));
         SharedStorage working = storage(mounts, "");
-        working.noteOpenFiles(List.of("7"));
+        working.noteOpenFiles(scope(), false);
         assertThatIOException().isThrownBy(working::settle).withMessageContaining("FUSE file system on /mnt/cloud");
     }
 
@@ -327,7 +372,7 @@ class SharedStorageTest {
         // The guard follows only descriptors that point into /dev.
         openOnNfs("/dev/.." + node);
         SharedStorage storage = storage("", "[ $# = 0 ]");
-        storage.noteOpenFiles(List.of("7"));
+        storage.noteOpenFiles(scope(), false);
         assertThatIOException().as("without drbdsetup").isThrownBy(storage::settle);
         String state = """
                 echo 'exists resource name:other role:Secondary suspended:no
@@ -354,7 +399,7 @@ class SharedStorageTest {
         SharedStorage storage = storage(NFS, "[ $# = 0 ] || { sleep 0.7; exit 1; }");
         assertThatNoException().isThrownBy(storage::settle);
         openOnNfs("/mnt/a b/image");
-        storage.noteOpenFiles(List.of("7"));
+        storage.noteOpenFiles(scope(), false);
         assertThatIOException().isThrownBy(storage::settle).withMessageContaining("have not ended");
     }
 
@@ -372,7 +417,7 @@ class SharedStorageTest {
     void theRingOfADeadProcessMustBeSeenToEnd() throws IOException {
         SharedStorage storage = storage(NFS, "");
         openOnNfs("/mnt/a b/image", "anon_inode:[io_uring]");
-        storage.noteOpenFiles(List.of("7"));
+        storage.noteOpenFiles(scope(), false);
         assertThatIOException().isThrownBy(storage::settle).withMessageContaining("does not show");
 
         kernelThread(2, "kthreadd", "kthreadd");
