@@ -78,7 +78,8 @@ class HaGuestChecksTest extends RollingMachinesTestBase {
                 ha-manager rules add node-affinity replica --resources vm:101 --nodes pvhp3:2,pvhp1:1 --strict 1
                 """);
 
-        two.await("ha-manager preflight | grep 'on pvhp1, the replica of tank:vm-101-disk-0 is overdue'");
+        two.await(
+                "ha-manager preflight | grep 'on pvhp1, the replica of tank:vm-101-disk-0 is 3 h.* old, and is overdue'");
         note(two.run("ha-manager preflight").stdout());
         assertThat(two.run("quorate doctor --cluster").stdout()).contains("QR-HA-045");
     }
@@ -94,7 +95,7 @@ class HaGuestChecksTest extends RollingMachinesTestBase {
                 .contains("The HA check of guest 100 was deleted", "The HA check of guest 101 was deleted")
                 .doesNotContain("quorate: ");
 
-        awaitLeases();
+        three.await(HaTestService.isLeased(three));
         awaitStarted(GUESTS, List.of(three));
         assertThat(three.output("ha-manager config 2>&1")).contains("vm:101").doesNotContain("check", "ready-timeout");
         assertThat(pidOf(101)).isEqualTo(running);
