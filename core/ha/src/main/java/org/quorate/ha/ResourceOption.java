@@ -3,6 +3,7 @@ package org.quorate.ha;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.ha.ValueSyntax.Count;
@@ -101,6 +102,10 @@ public enum ResourceOption {
             "",
             "The seconds that the agent's `stop` may take. By default, it gets the time in its metadata.",
             /* featureLevel= */ 1);
+
+    /** The keys that describe the check of a guest. 1.0.0 takes each of them for damage in a guest's section. */
+    public static final Set<String> CHECK_KEYS =
+            Set.of(CHECK.key(), CHECK_INTERVAL.key(), CHECK_TIMEOUT.key(), CHECK_FAILURES.key(), READY_TIMEOUT.key());
 
     private static final Map<String, ResourceOption> BY_KEY =
             Stream.of(values()).collect(Collectors.toUnmodifiableMap(ResourceOption::key, option -> option));

@@ -413,19 +413,30 @@ public final class PveStore implements HaStore {
 
     @Override
     public void dropCheck(String sid) {
-        String check = ResourceOption.CHECK.key();
         Supplier<Optional<Section>> orphan = () -> read(SectionFormat.OPTIONS)
                 .get(ServiceIds.name(sid))
-                .filter(own ->
-                        own.get(check).isPresent() && !readResources().bySid().containsKey(sid));
+                .filter(own -> ResourceOption.CHECK_KEYS.stream()
+                                .anyMatch(key -> own.get(key).isPresent())
+                        && !readResources().bySid().containsKey(sid));
         try {
             if (orphan.get().isPresent()) {
-                locked(() -> orphan.get()
-                        .ifPresent(own -> write(read(SectionFormat.OPTIONS).with(own.without(check)))));
+                locked(() -> orphan.get().ifPresent(own -> deleteGuestOptions(own.id(), ResourceOption.CHECK_KEYS)));
             }
         } catch (HaException failure) {
             warnings.accept("unable to delete the check of the removed '" + sid + "' - " + failure.getMessage());
         }
+    }
+
+    /** Deletes these keys from the guest's section of quorate.cfg, and the section with its last key. The caller holds the lock. */
+    public void deleteGuestOptions(String id, Collection<String> keys) {
+        SectionFile options = read(SectionFormat.OPTIONS);
+        options.get(id).ifPresent(own -> {
+            Section rest = own;
+            for (String key : keys) {
+                rest = rest.without(key);
+            }
+            write(rest.properties().isEmpty() ? options.without(id) : options.with(rest));
+        });
     }
 
     @Override

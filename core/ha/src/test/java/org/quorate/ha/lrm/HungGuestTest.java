@@ -51,12 +51,15 @@ final class HungGuestTest {
 
     @Test
     void aGuestThatProxmoxsToolsAddDoesNotInheritTheCheckOfOneThatTheyRemoved() {
-        start("\tcheck tcp:192.0.2.1:22\n\ton-isolation reset\n");
+        start(
+                "\tcheck tcp:192.0.2.1:22\n\tcheck-interval 5\n\tcheck-timeout 4\n\tcheck-failures 2\n\tready-timeout 90\n\ton-isolation reset\n");
         cluster.write(SectionFormat.RESOURCES.path(), "");
         cluster.run(30);
         cluster.write(SectionFormat.RESOURCES.path(), "vm: 100\n");
         assertThat(restartsAfter(1000)).isZero();
-        assertThat(cluster.store().read(SectionFormat.OPTIONS).text()).contains("on-isolation reset");
+        assertThat(cluster.store().read(SectionFormat.OPTIONS).text())
+                .contains("on-isolation reset")
+                .doesNotContain("check", "ready");
     }
 
     @Test

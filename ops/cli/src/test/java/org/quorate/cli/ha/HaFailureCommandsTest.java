@@ -63,6 +63,22 @@ final class HaFailureCommandsTest {
     }
 
     @Test
+    void theCheckOfAGuestCanBeDeletedInTheErrorStateAndWithoutAResource() throws IOException {
+        ha.write("ha/resources.cfg", "vm: 100\n");
+        ha.changeStatus(status -> status.services.put("vm:100", new ServiceEntry(ServiceState.ERROR, "node1", "uid")));
+        ha.write(
+                "ha/quorate.cfg",
+                "guest: 100\n\tcheck agent\n\ton-isolation kill\n\nguest: 101\n\tcheck-interval 5\n\nguest: 999\n\tready-timeout 90\n");
+        assertThat(ha.refusal("set 100 --delete check,on-isolation")).contains("in error state");
+        assertThat(ha.refusal("set 100 --delete check --state started")).contains("in error state");
+        assertThat(ha.refusal("set ct:100 --delete check")).contains("no such resource");
+        ha.output("set 100 --delete check");
+        ha.output("set 101 --delete check-interval");
+        ha.output("set 999 --delete ready-timeout");
+        assertThat(ha.read("ha/quorate.cfg").strip()).isEqualTo("guest: 100\n\ton-isolation kill");
+    }
+
+    @Test
     void commandsThatWouldNotWorkAreRefused() throws IOException {
         report("node2", 1, "\"reason\": \"no carrier\", \"blocked\": 1");
         assertThat(ha.refusal("relocate " + WEB + " node2")).contains("because no carrier");

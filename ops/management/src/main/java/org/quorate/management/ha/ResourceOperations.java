@@ -31,6 +31,7 @@ record ResourceOperations(HaFiles files, HaHost host) {
     private static final String GUEST = "guest";
 
     private static final String ADD_FAILED = "create resource failed: ";
+    private static final String SET_FAILED = "update resources config failed: ";
 
     /** Returns the resources of a type, or all if the type is empty. */
     List<ObjectNode> list(String type) {
@@ -237,6 +238,9 @@ record ResourceOperations(HaFiles files, HaHost host) {
     }
 
     void set(ValidatedParameters parameters, OperatorConsole console) {
+        if (deletesOnlyCheck(parameters)) {
+            return;
+        }
         String sid = files.sid(parameters);
         checkTypeAndGroup(sid, parameters);
         if (parameters.has("group")
@@ -254,13 +258,36 @@ record ResourceOperations(HaFiles files, HaHost host) {
             requireUnusedOnNewInterface(sid, parameters);
         }
         UnitChecks.Verdict verdict = examine(sid, parameters, false);
-        files.change("update resources config failed: ", () -> {
+        files.change(SET_FAILED, () -> {
             SectionFile file = files.store.read(SectionFormat.ofService(sid));
             Sections.requireUnchanged(file, parameters);
             write(file, find(file, sid), parameters, verdict);
         });
         verdict.notes().forEach(console::warn);
         warnOfExposure(parameters, console);
+    }
+
+    /**
+     * Carries out a request that does nothing but delete keys of a guest's check, and returns whether it was one. A downgrade depends on
+     * it, so the guest may be in the error state, and Proxmox's tools may have removed it from HA or destroyed it.
+     */
+    private boolean deletesOnlyCheck(ValidatedParameters parameters) {
+        String given = parameters.text("sid");
+        String id = given.replaceFirst("^(vm|ct):", "");
+        List<String> deleted = PropertyValues.list(parameters.text("delete"));
+        boolean applies = !deleted.isEmpty()
+                && ResourceOption.CHECK_KEYS.containsAll(deleted)
+                && parameters.matching("(?!(sid|delete)$).*").isEmpty()
+                && (given.equals(id) || files.members.guest(id).orElse(given).equals(given))
+                && files.store
+                        .read(SectionFormat.OPTIONS)
+                        .get(id)
+                        .filter(own -> own.type().equals(GUEST))
+                        .isPresent();
+        if (applies) {
+            files.change(SET_FAILED, () -> files.store.deleteGuestOptions(id, deleted));
+        }
+        return applies;
     }
 
     /** An address that is free in one network may belong to a machine in another. */
