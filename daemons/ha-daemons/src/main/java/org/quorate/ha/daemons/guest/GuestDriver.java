@@ -38,6 +38,8 @@ public final class GuestDriver implements ResourceDriver {
     private static final Set<String> TASK_LOCKS =
             Set.of("backup", "clone", "migrate", "rollback", "snapshot", "snapshot-delete", "suspending");
 
+    private static final Set<String> LASTING_LOCKS = Set.of("mounted", "suspended");
+
     private final String node;
     private final GuestFiles files;
     private final IdleQemus idleQemus;
@@ -190,7 +192,8 @@ public final class GuestDriver implements ResourceDriver {
     /** Returns whether no task can hold this lock. The task that has just migrated a running VM here is on another node. */
     private boolean isStale(String sid, String lock) throws IOException {
         String id = id(sid);
-        return TASK_LOCKS.contains(lock)
+        return !lock.isEmpty()
+                && !LASTING_LOCKS.contains(lock)
                 && !(lock.equals("migrate") && arriving(id).isPresent())
                 && !processes.tasks().has(task -> task.mayHold(id, lock));
     }
@@ -303,7 +306,7 @@ public final class GuestDriver implements ResourceDriver {
             log.accept("stopping the QEMU that an interrupted task has left of " + sid);
             task("kill", sid);
         }
-        if (isStale(sid, lock)) {
+        if (TASK_LOCKS.contains(lock) && isStale(sid, lock)) {
             unlock(sid, file);
         }
     }

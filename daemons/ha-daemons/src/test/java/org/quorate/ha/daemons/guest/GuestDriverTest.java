@@ -278,6 +278,18 @@ class GuestDriverTest {
     }
 
     @Test
+    void aLockOfAnotherKindIsReportedButNeverRemoved() throws IOException {
+        configure(CT, "lock: disk\n");
+        assertThat(driver.inspectLock(CT)).contains("disk");
+        assertFails(() -> driver.start(CT), "locked");
+        assertThat(file(CT, "a")).hasContent("lock: disk\n");
+        configure(VM, "lock: suspended\n");
+        assertThat(driver.inspectLock(VM)).isEmpty();
+        task("move_volume");
+        assertThat(driver.inspectLock(CT)).isEmpty();
+    }
+
+    @Test
     void aGuestRunsIfItHasItsOwnProcessForMoreThanABackup() throws IOException {
         long pid = qemu("-S", "[snapshot]\nlock: backup\n");
         Files.writeString(root.resolve("run/qemu-server/102.pid"), pid + "\n");

@@ -17,8 +17,9 @@ public final class StaleGuestLockCheck extends HealthCheck {
         super("QR-HA-046", DoctorCheckStage.CONSEQUENCE, "An HA guest has a lock that no task holds", """
                 A task of Proxmox VE has set the line 'lock:' in the guest's file, and was killed or has ended without quorum. While
                 the lock stays, every backup and live migration of the guest fails. The manager removes the lock of a migration by
-                itself, and the others only before it starts or stops the guest. Check what the task has left undone, such as half a
-                snapshot, and then remove the lock with 'qm unlock' or 'pct unlock'.
+                itself, and that of a backup, clone, snapshot, rollback or suspension only before it starts or stops the guest. It
+                removes no other. Check what the task has left undone, such as half a snapshot, and then remove the lock with
+                'qm unlock' or 'pct unlock'.
                 """);
     }
 
