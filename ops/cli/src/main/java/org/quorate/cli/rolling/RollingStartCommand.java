@@ -65,7 +65,7 @@ abstract class RollingStartCommand extends RollingCommand.Subcommand {
     @Option(
             names = "--allow-degraded",
             description =
-                    "Neither require nor await that Ceph's data has all its copies. A reboot still needs Ceph's ok-to-stop.")
+                    "Neither require nor await that Ceph's data has all its copies. Only a reboot then needs Ceph's ok-to-stop.")
     private boolean allowsDegraded;
 
     @Option(names = "--dry-run", description = "Only run the checks and show the plan.")

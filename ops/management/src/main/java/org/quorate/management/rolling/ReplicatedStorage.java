@@ -22,7 +22,7 @@ public record ReplicatedStorage(ManagedHost host) {
     static final String CEPH = "Ceph";
     static final String DRBD = "DRBD";
 
-    /** The member of the answer with what Ceph's data lacks, which the operator may accept. */
+    /** The member of the answer with the obstacles of Ceph that the operator may accept. */
     static final String DEGRADED = "degraded";
 
     private static final String CHECK_UNIT = "quorate-rolling-check";
@@ -67,9 +67,8 @@ public record ReplicatedStorage(ManagedHost host) {
         CephNode.Health health = ceph.health(daemons);
         health.degraded().forEach(json.putArray(DEGRADED)::add);
         health.absent().forEach(json.putArray(CEPH)::add);
-        if (reboots) {
-            ceph.refusalsToStop(daemons).forEach(json.withArrayProperty(CEPH)::add);
-        }
+        // A command may restart the daemons too, as an upgrade does. Only the operator knows that it does not.
+        ceph.refusalsToStop(daemons).forEach(json.withArrayProperty(reboots ? CEPH : DEGRADED)::add);
         if (reboots && hasDrbd() && host.files().exists(DRBDSETUP)) {
             String status =
                     new String(host.programs().output(new byte[0], DRBDSETUP.toString(), "status", "--verbose"), UTF_8);

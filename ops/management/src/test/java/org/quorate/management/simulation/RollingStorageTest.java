@@ -44,6 +44,8 @@ class RollingStorageTest extends RollingTestBase {
         refused(start(cluster, reboot("b")), "osd.1 must not stop: Error EBUSY");
         ceph.indispensable = "mon";
         refused(start(cluster, reboot("b")), "mon.b must not stop");
+        refused(start(cluster, RollingScenarios.run("b")), "mon.b must not stop");
+        ceph.indispensable = "";
         succeeds(start(cluster, RollingScenarios.run("b")));
         ends(Status.DONE, "");
     }
