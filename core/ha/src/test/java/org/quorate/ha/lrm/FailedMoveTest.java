@@ -3,6 +3,7 @@ package org.quorate.ha.lrm;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +89,28 @@ final class FailedMoveTest {
         assertThat(failedMove(CT).cause()).isEqualTo("a local resource is in use");
         assertThat(downtime(CT, 3000)).isBetween(1, 25);
         assertThat(failedMove(CT).count()).isEqualTo(2);
+    }
+
+    /** This is what {@code quorate rolling} relies on after a failed drain. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneCommandReunitesAGroupWithTheContainerThatItHasLeftBehind(boolean isProxmox) {
+        cluster = isProxmox ? new FakeCluster(Collections.nCopies(3, HaPolicy.PROXMOX)) : cluster;
+        cluster.write(
+                "ha/rules.cfg", "resource-affinity: app\n\taffinity positive\n\tresources ct:201,vm:104,vm:105\n");
+        start(CT, VM, "vm:105");
+        command(DRAIN);
+        cluster.run(60);
+        command("disable-node-maintenance n2");
+        cluster.runUntil(() -> cluster.status().isOnline("n2"));
+        ServiceEntry away = requireNonNull(cluster.status().services.get(VM));
+        assertThat(away.state).isEqualTo(ServiceState.STARTED);
+        assertThat(away.node).isNotEqualTo("n2");
+        assertThat(away.maintenanceNode).isEqualTo("n2");
+        command("migrate " + VM + " n2");
+        cluster.run(90);
+        assertThat(downtime(CT, 1000)).isZero();
+        assertThat(source().running).containsExactlyInAnyOrder(CT, VM, "vm:105");
     }
 
     @Test

@@ -122,14 +122,51 @@ public final class HaDrain {
                 .toList();
     }
 
-    /** Returns the services that are on their way to the node. */
-    public List<String> arrivingAt(String node) {
-        return services(entry -> entry.state.isMove() && node.equals(entry.target));
+    /**
+     * Returns whether the node is out of maintenance, and no service moves to or from it. The node's state follows the request only when
+     * its manager has answered, which a stopped one never does.
+     */
+    public boolean hasLeftMaintenance(String node) {
+        return !hasQueuedCommands
+                && !isMaintenanceRequested(node)
+                && (status.stateOf(node) != NodeState.MAINTENANCE || !FencingAdvice.isReporting(snapshot, node))
+                && services(entry -> entry.state.isMove() && (node.equals(entry.node) || node.equals(entry.target)))
+                        .isEmpty();
+    }
+
+    /** Returns the services that could return to the node now, and that have left a partner behind on it. VMs come first. */
+    public List<String> partedFrom(String node) {
+        List<String> staying = services(entry -> entry.state.isActive() && node.equals(entry.node));
+        boolean isOpen = !hasQueuedCommands && !isMaintenanceRequested(node) && status.isOnline(node);
+        return services(entry -> isOpen
+                        && entry.state == ServiceState.STARTED
+                        && entry.command.isEmpty()
+                        && node.equals(entry.maintenanceNode)
+                        && !node.equals(entry.node))
+                .stream()
+                .filter(sid -> rules.positivePartners(sid).stream().anyMatch(staying::contains))
+                .sorted(Comparator.comparing(sid -> !ServiceIds.migratesLive(sid)))
+                .toList();
+    }
+
+    /** Returns the failure of each service that Quorate's master keeps on the node until a back-off has passed. */
+    public Map<String, FailedMove> heldBackOn(String node) {
+        Map<String, FailedMove> held = new TreeMap<>();
+        status.services.forEach((sid, entry) -> {
+            FailedMove move = entry.failedMove;
+            if (move != null
+                    && entry.state == ServiceState.STARTED
+                    && node.equals(entry.node)
+                    && move.backoffLeft(sid, snapshot.now().toEpochSecond()) > 0) {
+                held.put(sid, move);
+            }
+        });
+        return held;
     }
 
     /** Returns the containers that are ordered to this node again right after a failure, so that they have not run in between. */
     public List<String> strandedOnWayTo(String node) {
-        return arrivingAt(node).stream()
+        return services(entry -> entry.state.isMove() && node.equals(entry.target)).stream()
                 .filter(sid -> FailedMove.interrupts(sid)
                         && failedInstructions(sid).stream()
                                 .anyMatch(uid -> !uid.equals(snapshot.entry(sid).orElseThrow().uid)))

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.status.FailedMove;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ha.HaDrain;
 import org.quorate.management.ha.HaHost;
@@ -19,6 +21,7 @@ import org.quorate.management.rolling.state.RollingDetails.Turn;
 import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.rolling.state.RollingState;
 import org.quorate.management.rolling.state.RollingState.Status;
+import org.quorate.management.rolling.state.RollingStep;
 
 /** The steps of a turn that put the node into HA maintenance and take it out again, and that wait for the services to follow. */
 final class MaintenanceSteps {
@@ -28,7 +31,9 @@ final class MaintenanceSteps {
     private final ManagedHost host;
     private final OperatorConsole log;
     private final StepWatch watch;
+    private final Map<String, RollingState.Position> reunitedAt = new HashMap<>();
     private RollingState.@Nullable Position recalledAt;
+    private RollingState.@Nullable Position heldBackAt;
 
     MaintenanceSteps(ManagedHost host, OperatorConsole log, StepWatch watch) {
         this.host = host;
@@ -51,6 +56,9 @@ final class MaintenanceSteps {
                 List<String> stuck = HaDrain.obstaclesToLeave(host, ha.activeOn(node), node);
                 if (!stuck.isEmpty()) {
                     return state.with(Status.PAUSED, RollingChecks.lines(stuck));
+                }
+                if (!ha.heldBackOn(node).isEmpty()) {
+                    return pauseOrRetry(state, ha.heldBackOn(node));
                 }
             }
             List<String> staying = ha.activeOn(node).stream()
@@ -75,13 +83,41 @@ final class MaintenanceSteps {
         return state;
     }
 
+    /** Pauses with the causes. The next resume ends the master's back-off, which can last for a day. */
+    private RollingState pauseOrRetry(RollingState state, Map<String, FailedMove> held) throws IOException {
+        if (heldBackAt == null || heldBackAt.equals(state.position())) {
+            heldBackAt = state.position();
+            return state.with(
+                    Status.PAUSED,
+                    RollingChecks.lines(held.entrySet().stream()
+                            .map(each -> each.getKey() + " is still on the node, because "
+                                    + each.getValue().describe())
+                            .toList()));
+        }
+        for (String sid : held.keySet()) {
+            request(state, HaRequest.CLEANUP, Map.of("sid", sid));
+        }
+        heldBackAt = null;
+        return state;
+    }
+
     /** Looks after the moves while the operation is paused or aborted, because the master goes on with them. */
     RollingState watchOver(RollingState state) throws IOException {
-        return switch (state.step()) {
+        RollingState next = switch (state.step()) {
             case DRAIN -> afterFailedDrain(state).orElse(state);
             case RETURN -> afterFailedReturn(state);
             default -> state;
         };
+        if (!state.position().ownsMaintenance() || !(state.status().hasEnded() || state.step() == RollingStep.DRAIN)) {
+            return next;
+        }
+        if (HaDrain.read(host)
+                .filter(ha -> !ha.hasLeftMaintenance(state.node()))
+                .isPresent()) {
+            watch.unsettle();
+        }
+        // Any later maintenance is the operator's own, which neither this operation nor the next one may end.
+        return watch.isCalmFor(StepWatch.SETTLING) ? next.owningMaintenance(false) : next;
     }
 
     /**
@@ -107,23 +143,48 @@ final class MaintenanceSteps {
 
     /**
      * Ends the maintenance if a service has failed to leave. Proxmox's master would otherwise repeat the move forever, and never start
-     * a container in between.
+     * a container in between. The operation owns the maintenance until the services have come to rest.
      */
     private Optional<RollingState> afterFailedDrain(RollingState state) throws IOException {
         String node = state.node();
         HaDrain ha = state.position().ownsMaintenance() ? HaDrain.read(host).orElse(null) : null;
-        List<String> failures = ha == null || ha.activeOn(node).isEmpty()
+        if (ha == null) {
+            return Optional.empty();
+        }
+        if (reunite(state, ha)) {
+            return Optional.of(state);
+        }
+        boolean isHandled =
+                state.status() != Status.RUNNING && (ha.hasQueuedCommands() || !ha.isMaintenanceRequested(node));
+        List<String> failures = isHandled || ha.activeOn(node).isEmpty()
                 ? List.of()
                 : new FailedMoves(host).since(state.position().sinceMs(), ha, node::equals);
         if (failures.isEmpty()) {
             return Optional.empty();
         }
         request(state, HaRequest.DISABLE_MAINTENANCE, Map.of("node", node));
-        return Optional.of(state.owningMaintenance(false)
-                .with(
-                        state.status().hasEnded() ? state.status() : Status.PAUSED,
-                        RollingChecks.lines(failures) + "\nthe HA maintenance of node '" + node
-                                + "' has been ended, so that its services run there again"));
+        return Optional.of(state.with(
+                state.status().hasEnded() ? state.status() : Status.PAUSED,
+                RollingChecks.lines(failures) + "\nthe HA maintenance of node '" + node
+                        + "' has been ended, so that its services run there again"));
+    }
+
+    /**
+     * Calls a service back whose partner could not follow it, and returns whether there was one. Two that have left hold each other on
+     * their new node, so the master would go on stopping a container in order to move it there. Each is asked once, as its move may fail.
+     */
+    private boolean reunite(RollingState state, HaDrain ha) throws IOException {
+        for (String sid : ha.partedFrom(state.node())) {
+            if (!state.position().equals(reunitedAt.get(sid))) {
+                recall(state, sid);
+                // An abort keeps the position, but may have suppressed the request.
+                if (isStored(state)) {
+                    reunitedAt.put(sid, state.position());
+                }
+                return true;
+            }
+        }
+        return false;
     }
 
     RollingState moveBack(RollingState state, RollingChecks checks) throws IOException {
@@ -174,18 +235,26 @@ final class MaintenanceSteps {
         String node = state.node();
         checks.requireReturnPossible(ha, node);
         for (String sid : ha.groupsAwayFrom(node)) {
-            request(
-                    state,
-                    ServiceIds.migratesLive(sid) ? HaRequest.MIGRATE : HaRequest.RELOCATE,
-                    Map.of("sid", sid, "node", node));
+            recall(state, sid);
         }
         recalledAt = state.position();
         return state;
     }
 
+    private void recall(RollingState state, String sid) throws IOException {
+        request(
+                state,
+                ServiceIds.migratesLive(sid) ? HaRequest.MIGRATE : HaRequest.RELOCATE,
+                Map.of("sid", sid, "node", state.node()));
+    }
+
+    private boolean isStored(RollingState state) throws IOException {
+        return new RollingFile(host).read().equals(Optional.of(state));
+    }
+
     private void request(RollingState state, HaRequest request, Map<String, String> parameters) throws IOException {
         // The checks take seconds, in which the operator may have paused the operation.
-        if (new RollingFile(host).read().equals(Optional.of(state))) {
+        if (isStored(state)) {
             JsonNode _ = new HaOperations(HaHost.of(host), log).run(request, parameters);
         }
         watch.unsettle();

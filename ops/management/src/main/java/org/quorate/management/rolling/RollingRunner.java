@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
-import org.quorate.management.ha.HaDrain;
 import org.quorate.management.host.ClusterWideLock;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
@@ -76,9 +75,8 @@ public final class RollingRunner {
         if (isCurrent && state.status().hasEnded() && mustClearNoout(state)) {
             return new TurnRecovery(host, state).withoutNoout();
         }
-        if (state.leftInMaintenance().equals(Optional.of(host.name()))
-                && (!isCurrent || hasMaintenanceEnded(state.node()))) {
-            // Any later maintenance is the operator's own, which the next operation must not end.
+        if (!isCurrent && state.leftInMaintenance().equals(Optional.of(host.name()))) {
+            // After a restore, a maintenance may be the operator's own, which the next operation must not end.
             return state.owningMaintenance(false);
         }
         if (state.status() != Status.RUNNING) {
@@ -131,14 +129,6 @@ public final class RollingRunner {
                         || (!new CephNode(host).daemons().isEmpty()
                                 && host.ring().notCounted(host.etcPve().requireCluster()).stream()
                                         .anyMatch(absent -> absent.name().equals(state.node()))));
-    }
-
-    private boolean hasMaintenanceEnded(String node) throws IOException {
-        return HaDrain.read(host)
-                .filter(ha -> ha.hasQueuedCommands()
-                        || ha.isMaintenanceRequested(node)
-                        || !ha.arrivingAt(node).isEmpty())
-                .isEmpty();
     }
 
     /** Returns false if this node has seen a higher revision. */

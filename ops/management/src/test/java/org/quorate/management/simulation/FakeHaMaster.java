@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.status.FailedMove;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.NodeState;
@@ -44,16 +45,36 @@ final class FakeHaMaster {
         status.timestamp = cluster.now().getEpochSecond();
         // Several services stand for one group, which the real master moves back only on a command.
         boolean returns = status.services.size() == 1 || files.content(COMMANDS).startsWith("migrate ");
+        // A node leaves the state of maintenance a round after the request, when its LRM has answered.
+        List<String> drained = status.nodes.keySet().stream()
+                .filter(status::isMaintenanceRequested)
+                .toList();
+        files.content(COMMANDS)
+                .lines()
+                .filter(line -> line.startsWith("cleanup "))
+                .forEach(line -> status.services.get(line.substring("cleanup ".length())).failedMove = null);
         files.content(COMMANDS)
                 .lines()
                 .filter(line -> line.contains("maintenance"))
                 .forEach(line -> status.maintenanceRequests.put(
                         line.substring(line.indexOf(' ') + 1), line.startsWith("enable")));
         members.forEach(node -> status.nodes.put(
-                node.label, status.isMaintenanceRequested(node.label) ? NodeState.MAINTENANCE : NodeState.ONLINE));
+                node.label,
+                status.isMaintenanceRequested(node.label) || drained.contains(node.label)
+                        ? NodeState.MAINTENANCE
+                        : NodeState.ONLINE));
         Map<String, String> results = new HashMap<>();
+        // A test that names the master gets Quorate's managers.
+        String own = status.masterNode == null
+                ? ""
+                : ", \"quorate\": {\"guard\": \"armed\", \"watchdog\": 1, \"features\": 1}";
         try {
             for (var service : status.services.entrySet()) {
+                FailedMove failed = service.getValue().failedMove;
+                if (failed != null && failed.backoffLeft(service.getKey(), status.timestamp) > 0) {
+                    service.getValue().running = true;
+                    continue;
+                }
                 move(
                         cluster,
                         service.getKey(),
@@ -67,7 +88,7 @@ final class FakeHaMaster {
                 files.write(
                         EtcPve.ROOT.resolve(PveStore.lrmStatusPath(node.label)),
                         "{\"state\": \"active\", \"timestamp\": " + status.timestamp + ", \"results\": {"
-                                + results.getOrDefault(node.label, "") + "}}");
+                                + results.getOrDefault(node.label, "") + "}" + own + "}");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

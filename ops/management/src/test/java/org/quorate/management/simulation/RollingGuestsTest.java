@@ -133,7 +133,7 @@ class RollingGuestsTest extends RollingTestBase {
                 Status.PAUSED,
                 "ct:201 has failed to move from node 'a': "
                         + (cause.isEmpty() ? "the journal" : "no tunnel (task UPID:a:"));
-        FakeHaMaster.round(cluster);
+        runUntil(cluster, () -> !state().position().ownsMaintenance());
         assertThat(ha().isMaintenanceRequested("a")).isFalse();
         assertThat(ha().services.get("ct:201").running).isTrue();
         assertThat(jobs("a").begun).isEmpty();
@@ -162,11 +162,64 @@ class RollingGuestsTest extends RollingTestBase {
         succeeds(start(cluster, rebootWithoutPreflight("a")));
         runToHaCommand();
         abort();
-        runUntil(cluster, () -> !state().reason().isEmpty());
-        FakeHaMaster.round(cluster);
+        runUntil(cluster, () -> state().leftInMaintenance().isEmpty());
         assertThat(state().status()).isEqualTo(Status.ABORTED);
-        assertThat(state().leftInMaintenance()).isEmpty();
+        assertThat(state().reason()).contains("no tunnel");
         assertThat(ha().services.get("ct:201").running).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"paused", "aborted", "resumed"})
+    void theVmsThatHaveLeftAContainerBehindAreCalledBack(String then) {
+        onlyService("ct:201", "cores: 1");
+        ManagerStatus status = ha();
+        List<String> vms = List.of("vm:104", "vm:105");
+        for (String vm : vms) {
+            status.services.put(vm, new ServiceEntry(ServiceState.STARTED, "a", "uid"));
+            write(PveStore.guestPath(vm, "a"), "cores: 1\n");
+        }
+        write(PveStore.MANAGER_STATUS, ManagerStatusJson.format(status));
+        write("ha/resources.cfg", "ct: 201\n\nvm: 104\n\nvm: 105\n");
+        write("ha/rules.cfg", "resource-affinity: app\n\taffinity positive\n\tresources ct:201,vm:104,vm:105\n");
+        cluster.refusedMoves.put("ct:201", "no tunnel");
+        succeeds(start(cluster, rebootWithoutPreflight("a")));
+        ends(Status.PAUSED, "ct:201 has failed to move");
+        assertThat(ha().servicesOn("b")).containsOnlyKeys(vms);
+        if (then.equals("aborted")) {
+            abort();
+        } else if (then.equals("resumed")) {
+            succeeds(RollingScenarios.resume(cluster, Resumption.DEFAULT));
+        }
+        runUntil(cluster, () -> ha().servicesOn("a").keySet().containsAll(vms));
+        runUntil(cluster, () -> !state().position().ownsMaintenance());
+        assertThat(ha().isMaintenanceRequested("a")).isFalse();
+    }
+
+    @Test
+    void aGuestThatTheMasterHoldsBackInTheOperatorsMaintenancePausesAndIsTriedAgainOnResume() {
+        onlyService("ct:201", "cores: 1");
+        ManagerStatus status = ha();
+        status.masterNode = "b";
+        status.maintenanceRequests.put("a", true);
+        status.services.get("ct:201").failedMove =
+                new FailedMove("b", cluster.now().getEpochSecond() - 60, 3, "no tunnel");
+        write(PveStore.MANAGER_STATUS, ManagerStatusJson.format(status));
+        succeeds(start(cluster, rebootWithoutPreflight("a")));
+        ends(Status.PAUSED, "ct:201 is still on the node, because its move to b has failed: no tunnel");
+        completesAfter(Resumption.DEFAULT);
+        assertThat(ha().isMaintenanceRequested("a")).isTrue();
+    }
+
+    @Test
+    void anAbortJustAfterTheEndOfTheMaintenanceStillLooksAfterTheReturn() {
+        onlyService("ct:201", "cores: 1");
+        cluster.preferredNode = "a";
+        succeeds(start(cluster, rebootWithoutPreflight("a")));
+        runTo(RollingStep.REBOOT);
+        cluster.refusedMoves.put("ct:201", "no tunnel");
+        runToHaCommand();
+        abort();
+        runUntil(cluster, () -> state().reason().contains("node 'a' is in HA maintenance again"));
     }
 
     @Test
