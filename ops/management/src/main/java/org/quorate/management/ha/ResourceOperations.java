@@ -238,7 +238,7 @@ record ResourceOperations(HaFiles files, HaHost host) {
     }
 
     void set(ValidatedParameters parameters, OperatorConsole console) {
-        if (deletesOnlyCheck(parameters)) {
+        if (handleCheckDeletion(parameters)) {
             return;
         }
         String sid = files.sid(parameters);
@@ -271,7 +271,7 @@ record ResourceOperations(HaFiles files, HaHost host) {
      * Carries out a request that does nothing but delete keys of a guest's check, and returns whether it was one. A downgrade depends on
      * it, so the guest may be in the error state, and Proxmox's tools may have removed it from HA or destroyed it.
      */
-    private boolean deletesOnlyCheck(ValidatedParameters parameters) {
+    private boolean handleCheckDeletion(ValidatedParameters parameters) {
         String given = parameters.text("sid");
         String id = given.replaceFirst("^(vm|ct):", "");
         List<String> deleted = PropertyValues.list(parameters.text("delete"));
