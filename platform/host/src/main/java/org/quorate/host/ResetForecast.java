@@ -39,7 +39,7 @@ public record ResetForecast(List<String> forGuests, List<String> forHostServices
                 fuse);
         add(
                 conditions,
-                "storage does not answer while the service has it open for writing or hangs in the kernel, or while writes are left: ",
+                "storage does not answer while writes are left, or while the service or a task has it open for writing or hangs in the kernel: ",
                 flushed);
         List<String> forGuests = List.copyOf(conditions);
         add(conditions, "the service's stop leaves a file system mounted or a ZFS pool imported from ", disks);

@@ -21,7 +21,6 @@ import org.quorate.management.rolling.state.RollingDetails.Turn;
 import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.rolling.state.RollingState;
 import org.quorate.management.rolling.state.RollingState.Status;
-import org.quorate.management.rolling.state.RollingStep;
 
 /** The steps of a turn that put the node into HA maintenance and take it out again, and that wait for the services to follow. */
 final class MaintenanceSteps {
@@ -33,7 +32,7 @@ final class MaintenanceSteps {
     private final StepWatch watch;
     private final Map<String, RollingState.Position> reunitedAt = new HashMap<>();
     private RollingState.@Nullable Position recalledAt;
-    private RollingState.@Nullable Position heldBackAt;
+    private @Nullable RollingState pausedForBackoff;
 
     MaintenanceSteps(ManagedHost host, OperatorConsole log, StepWatch watch) {
         this.host = host;
@@ -85,8 +84,13 @@ final class MaintenanceSteps {
 
     /** Pauses with the causes. The next resume ends the master's back-off, which can last for a day. */
     private RollingState pauseOrRetry(RollingState state, Map<String, FailedMove> held) throws IOException {
-        if (heldBackAt == null || heldBackAt.equals(state.position())) {
-            heldBackAt = state.position();
+        RollingState paused = pausedForBackoff;
+        boolean isResumed = paused != null
+                && paused.id().equals(state.id())
+                && paused.position().turn() == state.position().turn()
+                && !paused.position().equals(state.position());
+        if (!isResumed) {
+            pausedForBackoff = state;
             return state.with(
                     Status.PAUSED,
                     RollingChecks.lines(held.entrySet().stream()
@@ -97,7 +101,7 @@ final class MaintenanceSteps {
         for (String sid : held.keySet()) {
             request(state, HaRequest.CLEANUP, Map.of("sid", sid));
         }
-        heldBackAt = null;
+        pausedForBackoff = null;
         return state;
     }
 
@@ -108,7 +112,7 @@ final class MaintenanceSteps {
             case RETURN -> afterFailedReturn(state);
             default -> state;
         };
-        if (!state.position().ownsMaintenance() || !(state.status().hasEnded() || state.step() == RollingStep.DRAIN)) {
+        if (!state.position().ownsMaintenance() || !state.status().hasEnded()) {
             return next;
         }
         if (HaDrain.read(host)
@@ -116,7 +120,7 @@ final class MaintenanceSteps {
                 .isPresent()) {
             watch.unsettle();
         }
-        // Any later maintenance is the operator's own, which neither this operation nor the next one may end.
+        // Any later maintenance is the operator's own, which the next operation must not end.
         return watch.isCalmFor(StepWatch.SETTLING) ? next.owningMaintenance(false) : next;
     }
 
@@ -143,30 +147,34 @@ final class MaintenanceSteps {
 
     /**
      * Ends the maintenance if a service has failed to leave. Proxmox's master would otherwise repeat the move forever, and never start
-     * a container in between. The operation owns the maintenance until the services have come to rest.
+     * a container in between. Any later maintenance is the operator's own.
      */
     private Optional<RollingState> afterFailedDrain(RollingState state) throws IOException {
         String node = state.node();
-        HaDrain ha = state.position().ownsMaintenance() ? HaDrain.read(host).orElse(null) : null;
+        boolean isOwned = state.position().ownsMaintenance();
+        // The file of an aborted operation stays for good. The drain and the way back may each take the step's time.
+        boolean isOver = state.status().hasEnded()
+                && host.time().millis() - state.position().sinceMs()
+                        > 2_000L * state.plan().timeoutSeconds();
+        HaDrain ha = isOwned || !isOver ? HaDrain.read(host).orElse(null) : null;
         if (ha == null) {
             return Optional.empty();
         }
         if (reunite(state, ha)) {
             return Optional.of(state);
         }
-        boolean isHandled =
-                state.status() != Status.RUNNING && (ha.hasQueuedCommands() || !ha.isMaintenanceRequested(node));
-        List<String> failures = isHandled || ha.activeOn(node).isEmpty()
+        List<String> failures = !isOwned || ha.activeOn(node).isEmpty()
                 ? List.of()
                 : new FailedMoves(host).since(state.position().sinceMs(), ha, node::equals);
         if (failures.isEmpty()) {
             return Optional.empty();
         }
         request(state, HaRequest.DISABLE_MAINTENANCE, Map.of("node", node));
-        return Optional.of(state.with(
-                state.status().hasEnded() ? state.status() : Status.PAUSED,
-                RollingChecks.lines(failures) + "\nthe HA maintenance of node '" + node
-                        + "' has been ended, so that its services run there again"));
+        return Optional.of(state.owningMaintenance(false)
+                .with(
+                        state.status().hasEnded() ? state.status() : Status.PAUSED,
+                        RollingChecks.lines(failures) + "\nthe HA maintenance of node '" + node
+                                + "' has been ended, so that its services run there again"));
     }
 
     /**

@@ -133,9 +133,8 @@ class RollingGuestsTest extends RollingTestBase {
                 Status.PAUSED,
                 "ct:201 has failed to move from node 'a': "
                         + (cause.isEmpty() ? "the journal" : "no tunnel (task UPID:a:"));
-        runUntil(cluster, () -> !state().position().ownsMaintenance());
+        runUntil(cluster, () -> ha().services.get("ct:201").running);
         assertThat(ha().isMaintenanceRequested("a")).isFalse();
-        assertThat(ha().services.get("ct:201").running).isTrue();
         assertThat(jobs("a").begun).isEmpty();
 
         cluster.refusedMoves.clear();
@@ -163,9 +162,9 @@ class RollingGuestsTest extends RollingTestBase {
         runToHaCommand();
         abort();
         runUntil(cluster, () -> state().leftInMaintenance().isEmpty());
+        runUntil(cluster, () -> ha().services.get("ct:201").running);
         assertThat(state().status()).isEqualTo(Status.ABORTED);
         assertThat(state().reason()).contains("no tunnel");
-        assertThat(ha().services.get("ct:201").running).isTrue();
     }
 
     @ParameterizedTest
@@ -191,8 +190,24 @@ class RollingGuestsTest extends RollingTestBase {
             succeeds(RollingScenarios.resume(cluster, Resumption.DEFAULT));
         }
         runUntil(cluster, () -> ha().servicesOn("a").keySet().containsAll(vms));
-        runUntil(cluster, () -> !state().position().ownsMaintenance());
         assertThat(ha().isMaintenanceRequested("a")).isFalse();
+    }
+
+    @Test
+    void aMaintenanceThatTheOperatorBeginsRightAfterAFailedDrainStays() {
+        onlyService("ct:201", "cores: 1");
+        cluster.refusedMoves.put("ct:201", "no tunnel");
+        succeeds(start(cluster, rebootWithoutPreflight("a")));
+        ends(Status.PAUSED, "ct:201 has failed to move");
+        FakeHaMaster.round(cluster);
+        ManagerStatus status = ha();
+        status.maintenanceRequests.put("a", true);
+        write(PveStore.MANAGER_STATUS, ManagerStatusJson.format(status));
+        abort();
+        long until = cluster.now().getEpochSecond() + 60;
+        runUntil(cluster, () -> cluster.now().getEpochSecond() > until);
+        assertThat(ha().isMaintenanceRequested("a")).isTrue();
+        assertThat(state().leftInMaintenance()).isEmpty();
     }
 
     @Test
@@ -204,6 +219,9 @@ class RollingGuestsTest extends RollingTestBase {
         status.services.get("ct:201").failedMove =
                 new FailedMove("b", cluster.now().getEpochSecond() - 60, 3, "no tunnel");
         write(PveStore.MANAGER_STATUS, ManagerStatusJson.format(status));
+        succeeds(start(cluster, rebootWithoutPreflight("a")));
+        ends(Status.PAUSED, "ct:201 is still on the node, because its move to b has failed: no tunnel");
+        abort();
         succeeds(start(cluster, rebootWithoutPreflight("a")));
         ends(Status.PAUSED, "ct:201 is still on the node, because its move to b has failed: no tunnel");
         completesAfter(Resumption.DEFAULT);
