@@ -22,6 +22,7 @@ osd_data = /srv/osd
 osd_objectstore = memstore
 osd_client_watch_timeout = 10
 osd_class_update_on_start = false
+osd_crush_update_on_start = false
 osd_pool_default_size = 1
 osd_crush_chooseleaf_type = 0
 END
@@ -38,6 +39,8 @@ serve() {
     ceph-mon --mkfs --id one --monmap /srv/monmap
     ceph-mon --foreground --id one &
     ceph osd create
+    # An OSD that does this itself may ask before it knows the cluster's id, and exits when the monitor refuses.
+    ceph osd crush add osd.0 1 root=default
     ceph-osd --mkfs --id 0
     ceph-osd --foreground --id 0 &
     retry has_osd
