@@ -89,7 +89,7 @@ final class Fencing {
             if (fenced.containsKey(node)) {
                 continue;
             }
-            if (power.isFenceRacePeer(node, round.reports.modeOf(node))) {
+            if (power.isFenceRacePeer(node, round.reports.of(node))) {
                 changed |= fence(round, node, asOfMillis);
             } else if (status.stateOf(node) == NodeState.FENCE) {
                 env.log().notice("node '" + node + "' in fence state but no services to-fence! admin interference?!");

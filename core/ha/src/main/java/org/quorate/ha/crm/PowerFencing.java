@@ -27,6 +27,7 @@ import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.QuorumRelaxation;
 
@@ -176,10 +177,12 @@ final class PowerFencing {
      * Returns whether the absent peer of a cluster with two_node is about to switch this node off for its services. This node must then
      * be quicker, although it may have nothing to recover.
      */
-    boolean isFenceRacePeer(String node, LrmMode mode) {
+    boolean isFenceRacePeer(String node, LrmStatus peer) {
+        LrmMode mode = peer.effectiveMode();
         if (!authority.isAbsentFor(node, leases.options().hasProxmoxTiming() ? HaTimes.FENCE_DELAY : 0)
                 || mode == LrmMode.RESTART
                 || mode == LrmMode.SHUTDOWN
+                || peer.staysOutOfFenceRace()
                 || leases.isHeard(node)
                 || leases.isRenewing(node)
                 || status.activeServicesOf(env.node()) == 0
@@ -221,6 +224,10 @@ final class PowerFencing {
         }
         // A node that was switched off, and has booted while the cut lasts, must not shoot back.
         if (isDuel && !authority.hasSeen(node)) {
+            return wait;
+        }
+        // This node could not run the services, and its peer relies on that: it lets a node in maintenance reboot.
+        if (isDuel && env.store().readLrmStatus(env.node()).staysOutOfFenceRace()) {
             return wait;
         }
         if (!isDue(node, wait, isDuel)) {

@@ -91,6 +91,26 @@ final class HaSchedulesTest {
                 .noneMatch(note -> note.contains("switched off"));
     }
 
+    /** Nothing would switch it on again. */
+    @ParameterizedTest
+    @ValueSource(strings = {"ha shutdown migrate", "at 20s maintenance 2 on"})
+    void aNodeThatRebootsInMaintenanceIsNotSwitchedOff(String cause) {
+        assertThat(HaScripts.notes("""
+                        nodes 2
+                        quorum two_node: 1
+                        ha leases
+                        ha fence-devices
+                        service vm:100 on 1
+                        service vm:101 on 2
+                        %s
+                        at 0s failover-time 20
+                        at 60s reboot 2
+                        duration 150s
+                        """.formatted(cause)))
+                .anyMatch(note -> note.contains("reboot LRM"))
+                .noneMatch(note -> note.contains("switched off"));
+    }
+
     private static void enforce(String script) {
         HaSimulation ha = HaScripts.runTimed(script);
 
