@@ -134,19 +134,30 @@ public final class HaDrain {
                         .isEmpty();
     }
 
-    /** Returns the services that could return to the node now, and that have left a partner behind on it. VMs come first. */
+    /**
+     * Returns the services that could return to the node now, and that have left a partner behind on it. VMs come first. A group waits for
+     * its VMs that are still on their way, because a command skips them, and they would outvote those that have returned.
+     */
     public List<String> partedFrom(String node) {
         List<String> staying = services(entry -> entry.state.isActive() && node.equals(entry.node));
-        boolean isOpen = !hasQueuedCommands && !isMaintenanceRequested(node) && status.isOnline(node);
-        return services(entry -> isOpen
+        List<String> migrating = services(entry -> entry.state.isMove()).stream()
+                .filter(sid ->
+                        ServiceIds.migratesLive(sid) && failedInstructions(sid).isEmpty())
+                .toList();
+        return services(entry -> isOpen(node)
                         && entry.state == ServiceState.STARTED
                         && entry.command.isEmpty()
                         && node.equals(entry.maintenanceNode)
                         && !node.equals(entry.node))
                 .stream()
                 .filter(sid -> rules.positivePartners(sid).stream().anyMatch(staying::contains))
+                .filter(sid -> rules.positivePartners(sid).stream().noneMatch(migrating::contains))
                 .sorted(Comparator.comparing(sid -> !ServiceIds.migratesLive(sid)))
                 .toList();
+    }
+
+    private boolean isOpen(String node) {
+        return !hasQueuedCommands && !isMaintenanceRequested(node) && status.isOnline(node);
     }
 
     /** Returns the failure of each service that Quorate's master keeps on the node until a back-off has passed. */
@@ -166,7 +177,7 @@ public final class HaDrain {
 
     /** Returns the containers that are ordered to this node again right after a failure, so that they have not run in between. */
     public List<String> strandedOnWayTo(String node) {
-        return services(entry -> entry.state.isMove() && node.equals(entry.target)).stream()
+        return services(entry -> isOpen(node) && entry.state.isMove() && node.equals(entry.target)).stream()
                 .filter(sid -> FailedMove.interrupts(sid)
                         && failedInstructions(sid).stream()
                                 .anyMatch(uid -> !uid.equals(snapshot.entry(sid).orElseThrow().uid)))

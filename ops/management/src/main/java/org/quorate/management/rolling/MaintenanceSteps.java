@@ -1,24 +1,17 @@
 package org.quorate.management.rolling;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.status.FailedMove;
-import org.quorate.management.OperatorConsole;
 import org.quorate.management.ha.HaDrain;
-import org.quorate.management.ha.HaHost;
-import org.quorate.management.ha.HaOperations;
-import org.quorate.management.ha.HaRequest;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.rolling.state.RollingDetails.Turn;
-import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.rolling.state.RollingState;
 import org.quorate.management.rolling.state.RollingState.Status;
 
@@ -28,15 +21,16 @@ final class MaintenanceSteps {
     private static final Duration FAILBACK = Duration.ofSeconds(30);
 
     private final ManagedHost host;
-    private final OperatorConsole log;
+    private final TurnCommands commands;
+    private final FailedMoveRecovery recovery;
     private final StepWatch watch;
-    private final Map<String, RollingState.Position> reunitedAt = new HashMap<>();
     private RollingState.@Nullable Position recalledAt;
     private @Nullable RollingState pausedForBackoff;
 
-    MaintenanceSteps(ManagedHost host, OperatorConsole log, StepWatch watch) {
+    MaintenanceSteps(ManagedHost host, TurnCommands commands, FailedMoveRecovery recovery, StepWatch watch) {
         this.host = host;
-        this.log = log;
+        this.commands = commands;
+        this.recovery = recovery;
         this.watch = watch;
     }
 
@@ -46,11 +40,21 @@ final class MaintenanceSteps {
         if (ha == null) {
             return state.advanced(host.time().millis());
         }
-        Optional<RollingState> failed = afterFailedDrain(state);
+        Optional<RollingState> failed = recovery.afterFailedDrain(state);
         if (failed.isPresent()) {
             return failed.get();
         }
         if (ha.isMaintenanceRequested(node) || ha.hasQueuedCommands()) {
+            boolean isOperators =
+                    ha.isMaintenanceRequested(node) && !state.position().ownsMaintenance();
+            List<String> failures = isOperators ? recovery.failuresToLeave(state, ha) : List.of();
+            if (!failures.isEmpty()) {
+                pausedForBackoff = state;
+                return state.with(
+                        Status.PAUSED,
+                        RollingChecks.lines(failures) + "\nProxmox's HA master repeats such a move until you "
+                                + FailedMoveRecovery.howToEndMaintenance(node));
+            }
             if (ha.obstacles().isEmpty() && !ha.activeOn(node).isEmpty()) {
                 List<String> stuck = HaDrain.obstaclesToLeave(host, ha.activeOn(node), node);
                 if (!stuck.isEmpty()) {
@@ -78,7 +82,7 @@ final class MaintenanceSteps {
         }
         // The operation may have been paused since the first step.
         checks.requireTurnPossible(node);
-        request(state, HaRequest.ENABLE_MAINTENANCE, Map.of("node", node));
+        commands.setMaintenance(state, true);
         return state;
     }
 
@@ -99,100 +103,10 @@ final class MaintenanceSteps {
                             .toList()));
         }
         for (String sid : held.keySet()) {
-            request(state, HaRequest.CLEANUP, Map.of("sid", sid));
+            commands.cleanUp(state, sid);
         }
         pausedForBackoff = null;
         return state;
-    }
-
-    /** Looks after the moves while the operation is paused or aborted, because the master goes on with them. */
-    RollingState watchOver(RollingState state) throws IOException {
-        RollingState next = switch (state.step()) {
-            case DRAIN -> afterFailedDrain(state).orElse(state);
-            case RETURN -> afterFailedReturn(state);
-            default -> state;
-        };
-        if (!state.position().ownsMaintenance() || !state.status().hasEnded()) {
-            return next;
-        }
-        if (HaDrain.read(host)
-                .filter(ha -> !ha.hasLeftMaintenance(state.node()))
-                .isPresent()) {
-            watch.unsettle();
-        }
-        // Any later maintenance is the operator's own, which the next operation must not end.
-        return watch.isCalmFor(StepWatch.SETTLING) ? next.owningMaintenance(false) : next;
-    }
-
-    /**
-     * Begins the maintenance again if a container cannot return, and a rule prefers the node. Proxmox's master repeats such a move forever,
-     * too. A single failure is no reason, because the maintenance also moves the services away that have returned.
-     */
-    private RollingState afterFailedReturn(RollingState state) throws IOException {
-        String node = state.node();
-        HaDrain ha = state.position().ownsMaintenance() ? HaDrain.read(host).orElse(null) : null;
-        if (ha == null
-                || ha.hasQueuedCommands()
-                || ha.isMaintenanceRequested(node)
-                || ha.strandedOnWayTo(node).isEmpty()) {
-            return state;
-        }
-        request(state, HaRequest.ENABLE_MAINTENANCE, Map.of("node", node));
-        return state.with(
-                state.status(),
-                (state.reason() + "\nnode '" + node + "' is in HA maintenance again, because the master kept "
-                                + String.join(", ", ha.strandedOnWayTo(node)) + " stopped while it repeated the move")
-                        .strip());
-    }
-
-    /**
-     * Ends the maintenance if a service has failed to leave. Proxmox's master would otherwise repeat the move forever, and never start
-     * a container in between. Any later maintenance is the operator's own.
-     */
-    private Optional<RollingState> afterFailedDrain(RollingState state) throws IOException {
-        String node = state.node();
-        boolean isOwned = state.position().ownsMaintenance();
-        // The file of an aborted operation stays for good. The drain and the way back may each take the step's time.
-        boolean isOver = state.status().hasEnded()
-                && host.time().millis() - state.position().sinceMs()
-                        > 2_000L * state.plan().timeoutSeconds();
-        HaDrain ha = isOwned || !isOver ? HaDrain.read(host).orElse(null) : null;
-        if (ha == null) {
-            return Optional.empty();
-        }
-        if (reunite(state, ha)) {
-            return Optional.of(state);
-        }
-        List<String> failures = !isOwned || ha.activeOn(node).isEmpty()
-                ? List.of()
-                : new FailedMoves(host).since(state.position().sinceMs(), ha, node::equals);
-        if (failures.isEmpty()) {
-            return Optional.empty();
-        }
-        request(state, HaRequest.DISABLE_MAINTENANCE, Map.of("node", node));
-        return Optional.of(state.owningMaintenance(false)
-                .with(
-                        state.status().hasEnded() ? state.status() : Status.PAUSED,
-                        RollingChecks.lines(failures) + "\nthe HA maintenance of node '" + node
-                                + "' has been ended, so that its services run there again"));
-    }
-
-    /**
-     * Calls a service back whose partner could not follow it, and returns whether there was one. Two that have left hold each other on
-     * their new node, so the master would go on stopping a container in order to move it there. Each is asked once, as its move may fail.
-     */
-    private boolean reunite(RollingState state, HaDrain ha) throws IOException {
-        for (String sid : ha.partedFrom(state.node())) {
-            if (!state.position().equals(reunitedAt.get(sid))) {
-                recall(state, sid);
-                // An abort keeps the position, but may have suppressed the request.
-                if (isStored(state)) {
-                    reunitedAt.put(sid, state.position());
-                }
-                return true;
-            }
-        }
-        return false;
     }
 
     RollingState moveBack(RollingState state, RollingChecks checks) throws IOException {
@@ -234,7 +148,7 @@ final class MaintenanceSteps {
             return watch.waiting(state, awaited);
         }
         checks.requireReturnPossible(ha, node);
-        request(state, HaRequest.DISABLE_MAINTENANCE, Map.of("node", node));
+        commands.setMaintenance(state, false);
         return state;
     }
 
@@ -243,29 +157,10 @@ final class MaintenanceSteps {
         String node = state.node();
         checks.requireReturnPossible(ha, node);
         for (String sid : ha.groupsAwayFrom(node)) {
-            recall(state, sid);
+            commands.recall(state, sid);
         }
         recalledAt = state.position();
         return state;
-    }
-
-    private void recall(RollingState state, String sid) throws IOException {
-        request(
-                state,
-                ServiceIds.migratesLive(sid) ? HaRequest.MIGRATE : HaRequest.RELOCATE,
-                Map.of("sid", sid, "node", state.node()));
-    }
-
-    private boolean isStored(RollingState state) throws IOException {
-        return new RollingFile(host).read().equals(Optional.of(state));
-    }
-
-    private void request(RollingState state, HaRequest request, Map<String, String> parameters) throws IOException {
-        // The checks take seconds, in which the operator may have paused the operation.
-        if (isStored(state)) {
-            JsonNode _ = new HaOperations(HaHost.of(host), log).run(request, parameters);
-        }
-        watch.unsettle();
     }
 
     private RollingState awaitServices(RollingState state, HaDrain ha, List<String> staying, Duration calm)

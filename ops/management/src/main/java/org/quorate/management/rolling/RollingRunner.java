@@ -41,6 +41,7 @@ public final class RollingRunner {
     private final OperatorConsole log;
     private final RollingFile file;
     private final StepWatch watch;
+    private final FailedMoveRecovery failedMoves;
     private final MaintenanceSteps maintenance;
     private RollingState.@Nullable Position timed;
     private long unblockedAtNanos;
@@ -52,7 +53,9 @@ public final class RollingRunner {
         this.log = log;
         this.file = new RollingFile(host);
         this.watch = new StepWatch(host.time());
-        this.maintenance = new MaintenanceSteps(host, log, watch);
+        TurnCommands commands = new TurnCommands(host, log, watch);
+        this.failedMoves = new FailedMoveRecovery(host, commands, watch);
+        this.maintenance = new MaintenanceSteps(host, commands, failedMoves, watch);
     }
 
     /** Does what is due. It throws if the state cannot be read or written, and the next call tries again. */
@@ -118,7 +121,7 @@ public final class RollingRunner {
                 return recovery.withoutNoout();
             }
         }
-        return maintenance.watchOver(state);
+        return failedMoves.watchOver(state);
     }
 
     /** After an abort, Ceph must be free to replace the OSDs of a node that does not come back. */

@@ -42,7 +42,8 @@ record TurnEffects(ManagedHost host, RollingPlan plan, RollingDetails details) {
         List<Interruption> all = new ArrayList<>();
         HaDrain ha = HaDrain.read(host).orElse(null);
         if (ha != null) {
-            List<String> leaving = movesServices(node, activity, ha) ? ha.activeOn(node) : List.of();
+            boolean drains = movesServices(node, activity, ha);
+            List<String> leaving = drains ? ha.activeOn(node) : List.of();
             for (String sid : leaving) {
                 addMove(
                         all,
@@ -52,8 +53,11 @@ record TurnEffects(ManagedHost host, RollingPlan plan, RollingDetails details) {
                                         ? ", and again to return"
                                         : ", and again in the turn of each later node that has it"));
             }
-            for (String sid : endsMaintenance ? ha.displacedFrom(node) : List.<String>of()) {
-                addMove(all, sid, "to return to " + node);
+            // The end of a maintenance also recalls a group that an earlier maintenance has left away.
+            if (endsMaintenance || (drains && !ha.isMaintenanceRequested(node))) {
+                ha.displacedFrom(node).stream()
+                        .filter(sid -> ha.returns(sid) && !leaving.contains(sid))
+                        .forEach(sid -> addMove(all, sid, "to return to " + node));
             }
         }
         if (plan.stopsGuests()) {

@@ -43,8 +43,10 @@ final class FakeHaMaster {
         FakeFiles files = members.getFirst().files;
         ManagerStatus status = status(members.getFirst());
         status.timestamp = cluster.now().getEpochSecond();
-        // Several services stand for one group, which the real master moves back only on a command.
-        boolean returns = status.services.size() == 1 || files.content(COMMANDS).startsWith("migrate ");
+        // Several services stand for one group, which the real master moves back only on a command or for a rule.
+        boolean returns = status.services.size() == 1
+                || !cluster.preferredNode.isEmpty()
+                || files.content(COMMANDS).startsWith("migrate ");
         // A node leaves the state of maintenance a round after the request, when its LRM has answered.
         List<String> drained = status.nodes.keySet().stream()
                 .filter(status::isMaintenanceRequested)

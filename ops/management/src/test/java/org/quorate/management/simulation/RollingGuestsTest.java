@@ -6,8 +6,10 @@ import static org.quorate.management.simulation.RollingScenarios.restart;
 import static org.quorate.management.simulation.RollingScenarios.runUntil;
 import static org.quorate.management.simulation.RollingScenarios.start;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,9 +17,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.ha.status.FailedMove;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
+import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.store.PveStore;
+import org.quorate.management.ha.HaDrain;
 import org.quorate.management.rolling.RollingOperation.Resumption;
 import org.quorate.management.rolling.state.RollingDetails;
 import org.quorate.management.rolling.state.RollingPlan;
@@ -50,6 +54,23 @@ class RollingGuestsTest extends RollingTestBase {
         if (!config.isEmpty()) {
             write(PveStore.guestPath(sid, "a"), config.replace('|', '\n') + '\n');
         }
+    }
+
+    private void change(Consumer<ManagerStatus> edit) {
+        ManagerStatus status = ha();
+        edit.accept(status);
+        write(PveStore.MANAGER_STATUS, ManagerStatusJson.format(status));
+    }
+
+    private static ServiceEntry displacedFromA(ServiceState state, String node) {
+        ServiceEntry entry = new ServiceEntry(state, node, "uid");
+        entry.maintenanceNode = "a";
+        return entry;
+    }
+
+    private void runFor(int seconds) {
+        long until = cluster.now().getEpochSecond() + seconds;
+        runUntil(cluster, () -> cluster.now().getEpochSecond() > until);
     }
 
     private void runOutsideHa(String node, int id, String config) {
@@ -200,14 +221,103 @@ class RollingGuestsTest extends RollingTestBase {
         succeeds(start(cluster, rebootWithoutPreflight("a")));
         ends(Status.PAUSED, "ct:201 has failed to move");
         FakeHaMaster.round(cluster);
-        ManagerStatus status = ha();
-        status.maintenanceRequests.put("a", true);
-        write(PveStore.MANAGER_STATUS, ManagerStatusJson.format(status));
+        change(status -> status.maintenanceRequests.put("a", true));
         abort();
-        long until = cluster.now().getEpochSecond() + 60;
-        runUntil(cluster, () -> cluster.now().getEpochSecond() > until);
+        runFor(60);
         assertThat(ha().isMaintenanceRequested("a")).isTrue();
         assertThat(state().leftInMaintenance()).isEmpty();
+    }
+
+    @Test
+    void aResumeThatCannotBeginTheMaintenanceDoesNotOwnTheOperatorsNextOne() {
+        onlyService("ct:201", "cores: 1");
+        cluster.refusedMoves.put("ct:201", "no tunnel");
+        succeeds(start(cluster, rebootWithoutPreflight("a")));
+        ends(Status.PAUSED, "ct:201 has failed to move");
+        runFor(30);
+        write(PveStore.guestPath("ct:201", "a"), "lock: mounted\n");
+        succeeds(RollingScenarios.resume(cluster, Resumption.DEFAULT));
+        ends(Status.PAUSED, "pct unlock 201");
+        runFor(60);
+
+        write(PveStore.guestPath("ct:201", "a"), "cores: 1\n");
+        cluster.refusedMoves.clear();
+        change(status -> status.maintenanceRequests.put("a", true));
+        completesAfter(Resumption.DEFAULT);
+        assertThat(ha().isMaintenanceRequested("a")).isTrue();
+    }
+
+    @Test
+    void aMoveThatFailsInTheOperatorsMaintenancePausesAndLeavesThatMaintenance() {
+        onlyService("ct:201", "cores: 1");
+        cluster.refusedMoves.put("ct:201", "no memory");
+        succeeds(start(cluster, rebootWithoutPreflight("a")));
+        ends(Status.PAUSED, "no memory");
+        runFor(30);
+        cluster.refusedMoves.put("ct:201", "no tunnel");
+        change(status -> status.maintenanceRequests.put("a", true));
+        succeeds(RollingScenarios.resume(cluster, Resumption.DEFAULT));
+        ends(Status.PAUSED, "ct:201 has failed to move from node 'a': no tunnel");
+        assertThat(state().reason()).contains("node-maintenance disable a");
+        runFor(60);
+        assertThat(ha().isMaintenanceRequested("a")).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            vm:104; true; node 'a' is in HA maintenance again, because the master kept ct:202 stopped
+            ct:201; false; the master keeps ct:202 stopped while it repeats the move to node 'a'
+            """)
+    void aContainerThatCannotReturnAfterAFailedDrainIsNoticed(String stuck, boolean isRescued, String reason) {
+        onlyService(stuck, "cores: 1");
+        change(status -> status.services.put("ct:202", new ServiceEntry(ServiceState.STARTED, "a", "uid")));
+        write(PveStore.guestPath("ct:202", "a"), "cores: 1\n");
+        write("ha/resources.cfg", stuck.replace(":", ": ") + "\n\nct: 202\n");
+        cluster.refusedMoves.put(stuck, "no tunnel");
+        succeeds(start(cluster, rebootWithoutPreflight("a")));
+        ends(Status.PAUSED, stuck + " has failed to move");
+        cluster.refusedMoves.put("ct:202", "no tunnel");
+        cluster.preferredNode = "a";
+        abort();
+        runFor(120);
+        assertThat(state().reason()).containsOnlyOnce(reason);
+        assertThat(ha().isMaintenanceRequested("a")).isEqualTo(isRescued);
+        assertThat(ha().services.get(isRescued ? "ct:202" : stuck).running).isTrue();
+    }
+
+    @Test
+    void aGroupIsCalledBackOnlyWhenItsVmsHaveArrived() throws IOException {
+        onlyService("ct:201", "cores: 1");
+        write("ha/resources.cfg", "ct: 201\n\nvm: 104\n\nvm: 105\n");
+        write("ha/rules.cfg", "resource-affinity: app\n\taffinity positive\n\tresources ct:201,vm:104,vm:105\n");
+        change(status -> {
+            status.nodes.put("a", NodeState.ONLINE);
+            status.services.put("vm:104", displacedFromA(ServiceState.STARTED, "b"));
+            status.services.put("vm:105", displacedFromA(ServiceState.MIGRATE, "a"));
+            status.services.get("vm:105").target = "b";
+        });
+        assertThat(HaDrain.read(cluster.node("a").inspector()).orElseThrow().partedFrom("a"))
+                .isEmpty();
+
+        change(status -> status.services.put("vm:105", displacedFromA(ServiceState.STARTED, "b")));
+        assertThat(HaDrain.read(cluster.node("a").inspector()).orElseThrow().partedFrom("a"))
+                .containsExactly("vm:104", "vm:105");
+    }
+
+    @Test
+    void thePlanListsAGroupThatAnEarlierMaintenanceHasLeftAway() {
+        onlyService("vm:104", "cores: 1");
+        for (String sid : List.of("ct:301", "ct:302")) {
+            change(status -> status.services.put(sid, displacedFromA(ServiceState.STARTED, "b")));
+            write(PveStore.guestPath(sid, "b"), "cores: 1\n");
+        }
+        write("ha/resources.cfg", "vm: 104\n\nct: 301\n\nct: 302\n");
+        write("ha/rules.cfg", "resource-affinity: app\n\taffinity positive\n\tresources ct:301,ct:302\n");
+        assertThat(start(cluster, rebootWithoutPreflight("a"))).isTrue();
+        assertThat(cluster.transcript)
+                .contains(
+                        "a: ct:301 is stopped and started to return to a",
+                        "a: ct:302 is stopped and started to return to a");
     }
 
     @Test
