@@ -67,8 +67,12 @@ class StorageContainmentTest {
     @Test
     void nfsGetsALateWriteIfTheGuardCannotSeeIt() throws IOException {
         start("nfs", "start_blind_guard");
+        startWriting(DIRECT);
+        // Only a write that the client has taken before the kill can arrive late.
+        rig().setStorageNetwork(false);
+        rig().onNode("retry holds_back_a_write");
 
-        assertThat(isolate(Cut.ALL_NETWORKS, DIRECT)).isEqualTo(new Outcome(false, true));
+        assertThat(awaitTakeover(Cut.ALL_NETWORKS)).isEqualTo(new Outcome(false, true));
     }
 
     @Test
@@ -174,6 +178,11 @@ class StorageContainmentTest {
     }
 
     private Outcome isolate(Cut cut, String diskOptions) {
+        startWriting(diskOptions);
+        return awaitTakeover(cut);
+    }
+
+    private void startWriting(String diskOptions) {
         System.out.println("The disk has " + diskOptions);
         assertThat(rig().story("run")).contains("RUNNING");
         String unwritten = rig().onServer("witness");
@@ -182,7 +191,6 @@ class StorageContainmentTest {
             rig().onNode("check_vm");
             return !rig().onServer("witness").equals(unwritten);
         });
-        return awaitTakeover(cut);
     }
 
     private Outcome awaitTakeover(Cut cut) {
