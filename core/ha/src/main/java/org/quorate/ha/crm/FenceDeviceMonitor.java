@@ -18,6 +18,7 @@ import org.quorate.ha.status.FenceDeviceState;
 import org.quorate.ha.status.FenceDeviceStates;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.QuorumRelaxation;
 
 /** Asks the fence devices for the power of their nodes. A device is used and believed only after it has reported its running node as on. */
 final class FenceDeviceMonitor {
@@ -187,7 +188,15 @@ final class FenceDeviceMonitor {
         }
         return trustedLevels(node).contains(level)
                 && age >= HaTimes.IDLE_ROUND
-                && (status.activeServicesOf(node) > 0 || status.stateOf(node) == NodeState.FENCE);
+                && (status.activeServicesOf(node) > 0
+                        || status.stateOf(node) == NodeState.FENCE
+                        || (isPeerInMaintenance(node) && offSince(node).isEmpty()));
+    }
+
+    /** Returns whether the node is in maintenance, in a cluster with two_node. */
+    boolean isPeerInMaintenance(String node) {
+        return status.stateOf(node) == NodeState.MAINTENANCE
+                && env.view().votes().relaxation() == QuorumRelaxation.TWO_NODE;
     }
 
     private void judge(FenceDevice device, Query query) {

@@ -94,6 +94,8 @@ final class Fencing {
             } else if (status.stateOf(node) == NodeState.FENCE) {
                 env.log().notice("node '" + node + "' in fence state but no services to-fence! admin interference?!");
                 changed |= fence(round, node, asOfMillis);
+            } else {
+                power.confirmIfOffInMaintenance(node);
             }
         }
         return changed;

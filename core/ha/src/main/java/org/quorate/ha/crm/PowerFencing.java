@@ -182,7 +182,7 @@ final class PowerFencing {
         if (!authority.isAbsentFor(node, leases.options().hasProxmoxTiming() ? HaTimes.FENCE_DELAY : 0)
                 || mode == LrmMode.RESTART
                 || mode == LrmMode.SHUTDOWN
-                || peer.staysOutOfFenceRace()
+                || staysOutOfRace(node, peer)
                 || leases.isHeard(node)
                 || leases.isRenewing(node)
                 || status.activeServicesOf(env.node()) == 0
@@ -192,6 +192,21 @@ final class PowerFencing {
         }
         VoteStatus votes = env.view().votes();
         return votes.relaxation() == QuorumRelaxation.TWO_NODE && !authority.isHeld(votes);
+    }
+
+    /**
+     * A node that maintenance has emptied has nothing to defend, and could not run the services of its peer. It switches nothing off, so
+     * that its peer need not take its reboot for a cut, and switch it off first.
+     */
+    private boolean staysOutOfRace(String node, LrmStatus lrm) {
+        return lrm.mode() == LrmMode.MAINTENANCE && lrm.sparesPeerInMaintenance() && status.activeServicesOf(node) == 0;
+    }
+
+    /** Nobody fences such a node, but after a restart its peer starts services only if it knows that the node is off. */
+    void confirmIfOffInMaintenance(String node) {
+        if (devices.isPeerInMaintenance(node) && !authority.isConfirmedOff(node)) {
+            devices.offSince(node).ifPresent(lrmTimestamp -> confirm(node, lrmTimestamp));
+        }
     }
 
     /**
@@ -226,8 +241,7 @@ final class PowerFencing {
         if (isDuel && !authority.hasSeen(node)) {
             return wait;
         }
-        // This node could not run the services, and its peer relies on that: it lets a node in maintenance reboot.
-        if (isDuel && env.store().readLrmStatus(env.node()).staysOutOfFenceRace()) {
+        if (isDuel && staysOutOfRace(env.node(), env.store().readLrmStatus(env.node()))) {
             return wait;
         }
         if (!isDue(node, wait, isDuel)) {

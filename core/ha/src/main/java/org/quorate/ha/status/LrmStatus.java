@@ -69,9 +69,9 @@ public record LrmStatus(
         return featureLevel >= 3;
     }
 
-    /** Returns whether the node is in maintenance, in which it does not switch off its peer with {@code two_node}. Release 1.0.0 does. */
-    public boolean staysOutOfFenceRace() {
-        return mode == LrmMode.MAINTENANCE && featureLevel >= 3;
+    /** Returns whether the node leaves the fence race of {@code two_node} once maintenance has emptied it. Release 1.0.0 does not. */
+    public boolean sparesPeerInMaintenance() {
+        return featureLevel >= 3;
     }
 
     /** Returns the mode, which is {@code active} if the file has none. */

@@ -111,6 +111,22 @@ final class HaSchedulesTest {
                 .noneMatch(note -> note.contains("switched off"));
     }
 
+    @Test
+    void aNodeThatIsShutDownInMaintenanceCountsAsOffWithoutAFence() {
+        assertThat(HaScripts.notes("""
+                        nodes 2
+                        quorum two_node: 1
+                        ha leases
+                        ha fence-devices
+                        service vm:100 on 1
+                        at 20s maintenance 2 on
+                        at 60s shutdown 2
+                        duration 150s
+                        """))
+                .containsOnlyOnce("crm: the fence device reports that node 'node2' is off")
+                .noneMatch(note -> note.contains("'fence'"));
+    }
+
     private static void enforce(String script) {
         HaSimulation ha = HaScripts.runTimed(script);
 
