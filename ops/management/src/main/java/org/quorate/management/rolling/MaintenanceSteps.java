@@ -52,7 +52,8 @@ final class MaintenanceSteps {
                 pausedForBackoff = state;
                 return state.with(
                         Status.PAUSED,
-                        RollingChecks.lines(failures) + "\nProxmox's HA master repeats such a move until you "
+                        RollingChecks.lines(failures)
+                                + "\nfix the cause and resume; if the HA master keeps a container stopped meanwhile, "
                                 + FailedMoveRecovery.howToEndMaintenance(node));
             }
             if (ha.obstacles().isEmpty() && !ha.activeOn(node).isEmpty()) {
