@@ -12,6 +12,7 @@ import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.ha.status.LrmStatus;
 
 /** A cluster of release 1.0.0 with passwords in its resources is upgraded. Tokens and www-data then get no more than their roles. */
 @Tag("soak")
@@ -105,7 +106,8 @@ class HaRightsTest extends HaLeaseTestBase {
         String starts = startsOfTheAgent();
         assertThat(node.output("apt-get -y --allow-downgrades install /media/" + file + " 2>&1"))
                 .doesNotContain("quorate: ");
-        node.await("grep -q '\"features\":" + (file.equals("old.deb") ? 1 : 2) + "' /etc/pve/local/lrm_status");
+        int level = file.equals("old.deb") ? 1 : LrmStatus.FEATURE_LEVEL;
+        node.await("grep -q '\"features\":" + level + "' /etc/pve/local/lrm_status");
         awaitAllServices();
         assertNoReset();
         assertThat(instances()).isEqualTo(before);
