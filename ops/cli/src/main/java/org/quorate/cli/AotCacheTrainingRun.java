@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.cli.command.ColorOption;
 import org.quorate.cli.command.CommandFailure;
-import org.quorate.cli.playground.LocalClusterDaemon;
+import org.quorate.cli.localcluster.LocalClusterDaemon;
 import org.quorate.cli.selection.DaemonTargetOptions;
 import org.quorate.cli.selection.DiagnosisTargetOptions;
 import org.quorate.diagnosis.DiagnosisJson;

@@ -107,7 +107,8 @@ class DashboardConsistencyTest {
         List<RespondingNode> viewers = facts.proven().nodes();
         return viewers.isEmpty()
                 ? facts
-                : new ClusterFacts(viewers.get(random.nextInt(viewers.size())), facts.answers(), facts.practice());
+                : new ClusterFacts(
+                        viewers.get(random.nextInt(viewers.size())), facts.answers(), facts.localDirOption());
     }
 
     private static DashboardViewModel assertConsistent(ClusterFacts facts, DoctorReport report, String variant) {

@@ -57,7 +57,7 @@ final class AcknowledgementOptions {
         requireValidUse();
         Integer node = list ? null : target.takeNode();
         NodePaths paths = target.gatherer().site();
-        if (!list && paths.practice() == null && UnixAccounts.effectiveUser() != 0) {
+        if (!list && paths.localNode() == null && UnixAccounts.effectiveUser() != 0) {
             throw new CommandFailure("only root can acknowledge a warning or withdraw an acknowledgement");
         }
         AcknowledgementEditor editor = new AcknowledgementEditor(

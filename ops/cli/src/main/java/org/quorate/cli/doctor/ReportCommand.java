@@ -58,7 +58,7 @@ public final class ReportCommand implements Callable<Integer> {
         ClusterFacts facts =
                 diagnosisTargetOptions.survey(!local).take(diagnosisTargetOptions.nextBudget(), patienceOption.begin());
         NodePaths paths = diagnosisTargetOptions.gatherer().site();
-        JournalExcerpts journals = paths.practice() == null
+        JournalExcerpts journals = paths.localNode() == null
                 ? JournalExcerpts.read()
                 : JournalExcerpts.none("a local test cluster has none; see 'quorate logs'");
         Path place = file != null ? file : defaultName(facts);

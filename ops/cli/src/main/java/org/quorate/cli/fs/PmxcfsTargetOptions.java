@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.playground.LocalPmxcfsProcess;
+import org.quorate.cli.localcluster.LocalPmxcfsProcess;
 import org.quorate.cli.selection.HostClusterDetector;
 import org.quorate.cli.selection.LocalClusterOption;
 import org.quorate.clusterfs.tree.Errno;
@@ -114,7 +114,7 @@ final class PmxcfsTargetOptions {
 
     /** Returns the pmxcfs of the selected node of the local cluster. */
     private LocalPmxcfsProcess files() throws CommandFailure {
-        return (node == null ? local.firstRunning() : LocalClusterOption.node(local.playground(), node)).files();
+        return (node == null ? local.firstRunning() : LocalClusterOption.node(local.cluster(), node)).files();
     }
 
     /** Returns the database to restore: the one that was named, the selected node's, or the machine's. */

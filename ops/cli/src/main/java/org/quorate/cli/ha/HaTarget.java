@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.WatchOption;
-import org.quorate.cli.playground.LocalClusterDaemon;
+import org.quorate.cli.localcluster.LocalClusterDaemon;
 import org.quorate.cli.pvecm.TerminalConsole;
 import org.quorate.cli.selection.DiagnosisTargetOptions;
 import org.quorate.cli.selection.HostClusterDetector;
@@ -97,7 +97,7 @@ public final class HaTarget {
         try {
             if (node != null || local.isChosen() || (!HostClusterDetector.here().exists() && local.isRunning())) {
                 LocalClusterDaemon daemon =
-                        node == null ? local.firstRunning() : LocalClusterOption.node(local.playground(), node);
+                        node == null ? local.firstRunning() : LocalClusterOption.node(local.cluster(), node);
                 return new HaCommandLine.Node(hostOf(daemon), _ -> LoadFigures.NONE);
             }
         } catch (CommandFailure failure) {

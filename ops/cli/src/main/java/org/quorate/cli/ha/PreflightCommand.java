@@ -79,7 +79,7 @@ record PreflightCommand(
             console.print(PreflightJson.of(result).toString());
         } else {
             console.print(result.map(shown -> text(shown, ha)).orElse(Preflight.NO_SERVICES));
-            if (facts.practice() != null && result.isPresent()) {
+            if (facts.localDirOption() != null && result.isPresent()) {
                 console.warn(
                         "The local cluster emulates its services, and its HA clock may run faster than these times.");
             }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.playground.LocalClusterDaemon;
-import org.quorate.cli.playground.LocalClusterDirectory;
+import org.quorate.cli.localcluster.LocalClusterDaemon;
+import org.quorate.cli.localcluster.LocalClusterDirectory;
 import org.quorate.cli.selection.LocalClusterOption;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.process.ProcessExec;
@@ -50,7 +50,7 @@ public final class ExecCommand implements Callable<Integer> {
                     ExitCode.USAGE,
                     "options must come before the node id: quorate exec " + command.getFirst() + " ... " + id);
         }
-        LocalClusterDaemon node = LocalClusterOption.node(local.playground(), id);
+        LocalClusterDaemon node = LocalClusterOption.node(local.cluster(), id);
         ProcessHandle _ = local.daemon(node);
         List<String> words = new ArrayList<>(List.of("unshare", "--mount"));
         if (!LocalClusterDirectory.isRoot()) {

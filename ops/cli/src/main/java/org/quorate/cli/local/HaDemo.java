@@ -1,8 +1,8 @@
 package org.quorate.cli.local;
 
 import org.quorate.cli.command.CommandFailure;
-import org.quorate.cli.playground.LocalClusterDaemon;
-import org.quorate.cli.playground.LocalClusterDirectory;
+import org.quorate.cli.localcluster.LocalClusterDaemon;
+import org.quorate.cli.localcluster.LocalClusterDirectory;
 import org.quorate.cli.selection.LocalClusterOption;
 
 /** Starts the HA manager on each node of a local cluster, and shows it start the sample service. */

@@ -9,9 +9,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.playground.LocalClusterDaemon;
-import org.quorate.cli.playground.LocalClusterDirectory;
-import org.quorate.cli.playground.LocalClusterSnapshot;
+import org.quorate.cli.localcluster.LocalClusterDaemon;
+import org.quorate.cli.localcluster.LocalClusterDirectory;
+import org.quorate.cli.localcluster.LocalClusterSnapshot;
 import org.quorate.cli.selection.LocalClusterOption;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.ControlClient;
@@ -40,7 +40,7 @@ public final class LocalNodeCommands {
 
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
-            LocalClusterDaemon node = LocalClusterOption.node(local.playground(), id);
+            LocalClusterDaemon node = LocalClusterOption.node(local.cluster(), id);
             if (node.process().isPresent()) {
                 startMissingProcesses(node);
                 return ExitCode.OK;
@@ -104,7 +104,7 @@ public final class LocalNodeCommands {
 
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
-            LocalClusterDirectory directory = local.playground();
+            LocalClusterDirectory directory = local.cluster();
             LocalClusterDaemon node = LocalClusterOption.node(directory, id);
             LocalClusterSnapshot before = LocalClusterSnapshot.of(directory);
             ServiceMoveWaiter moves = new ServiceMoveWaiter(local, directory);
@@ -197,7 +197,7 @@ public final class LocalNodeCommands {
                 System.out.println("0 nodes stopped, " + local.directory() + " removed");
                 return ExitCode.OK;
             }
-            LocalClusterDirectory directory = local.playground();
+            LocalClusterDirectory directory = local.cluster();
             int ended = LocalClusterShutdown.of(directory);
             if (!keep) {
                 LocalClusterShutdown.remove(directory);
@@ -221,7 +221,7 @@ public final class LocalNodeCommands {
 
         @Override
         public Integer call() throws CommandFailure {
-            LocalClusterDaemon node = LocalClusterOption.node(local.playground(), id);
+            LocalClusterDaemon node = LocalClusterOption.node(local.cluster(), id);
             List<Path> files = node.ha().wasStarted()
                     ? List.of(node.output(), node.log(), node.ha().log())
                     : List.of(node.output(), node.log());

@@ -3,8 +3,8 @@ package org.quorate.cli.local;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.quorate.cli.playground.LocalClusterDirectory;
-import org.quorate.cli.playground.LocalClusterSnapshot;
+import org.quorate.cli.localcluster.LocalClusterDirectory;
+import org.quorate.cli.localcluster.LocalClusterSnapshot;
 import picocli.CommandLine.Option;
 
 /**

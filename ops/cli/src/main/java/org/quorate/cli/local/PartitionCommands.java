@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.playground.LocalClusterDaemon;
-import org.quorate.cli.playground.LocalClusterDirectory;
-import org.quorate.cli.playground.LocalClusterSnapshot;
+import org.quorate.cli.localcluster.LocalClusterDaemon;
+import org.quorate.cli.localcluster.LocalClusterDirectory;
+import org.quorate.cli.localcluster.LocalClusterSnapshot;
 import org.quorate.cli.selection.LocalClusterOption;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.ControlClient;
@@ -44,7 +44,7 @@ public final class PartitionCommands {
 
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
-            LocalClusterDirectory directory = local.playground();
+            LocalClusterDirectory directory = local.cluster();
             Map<Integer, Integer> groupOf = parse(groups, directory.nodes().size());
             LocalClusterSnapshot before = LocalClusterSnapshot.of(directory);
             ServiceMoveWaiter moves = new ServiceMoveWaiter(local, directory);
@@ -108,7 +108,7 @@ public final class PartitionCommands {
 
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
-            LocalClusterDirectory directory = local.playground();
+            LocalClusterDirectory directory = local.cluster();
             LocalClusterSnapshot before = LocalClusterSnapshot.of(directory);
             ServiceMoveWaiter moves = new ServiceMoveWaiter(local, directory);
             for (LocalClusterDaemon node : running(local, directory)) {

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.command.WatchOption;
-import org.quorate.cli.playground.LocalClusterDaemon;
-import org.quorate.cli.playground.LocalClusterDirectory;
-import org.quorate.cli.playground.LocalClusterSnapshot;
+import org.quorate.cli.localcluster.LocalClusterDaemon;
+import org.quorate.cli.localcluster.LocalClusterDirectory;
+import org.quorate.cli.localcluster.LocalClusterSnapshot;
 import org.quorate.cli.selection.LocalClusterOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,7 +56,7 @@ public final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure, InterruptedException {
-        LocalClusterDirectory existing = local.openPlayground();
+        LocalClusterDirectory existing = local.openCluster();
         boolean isNew = existing == null;
         // A cluster that had HA keeps it.
         ha |= existing != null && new LocalHaCluster(existing).isEnabled();
@@ -64,7 +64,7 @@ public final class UpCommand implements Callable<Integer> {
             throw new CommandFailure(
                     ExitCode.USAGE, "--no-files is not possible with HA, whose manager needs the cluster file system");
         }
-        LocalClusterDirectory localClusterDirectory = playground();
+        LocalClusterDirectory localClusterDirectory = openOrCreate();
         List<Process> started = new ArrayList<>();
         int status;
         try {
@@ -132,8 +132,8 @@ public final class UpCommand implements Callable<Integer> {
                 + "all nodes were stopped" + (isNew ? " and their files removed" : ""));
     }
 
-    private LocalClusterDirectory playground() throws CommandFailure {
-        LocalClusterDirectory existing = local.openPlayground();
+    private LocalClusterDirectory openOrCreate() throws CommandFailure {
+        LocalClusterDirectory existing = local.openCluster();
         if (existing == null) {
             return create(local.directory());
         }

@@ -3,7 +3,7 @@ package org.quorate.cli.local;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.quorate.cli.playground.LocalClusterDirectory;
+import org.quorate.cli.localcluster.LocalClusterDirectory;
 import org.quorate.cli.selection.LocalClusterOption;
 
 /** The hints that {@code quorate up} prints at the end: commands that can be copied and run as they are. */

@@ -21,7 +21,7 @@ import org.quorate.base.IpAddress;
 import org.quorate.base.StatusCode;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.playground.LocalClusterDaemon;
+import org.quorate.cli.localcluster.LocalClusterDaemon;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.ControlClient;
@@ -182,7 +182,7 @@ public final class DaemonTargetOptions {
     /** Returns the control socket of the selected daemon. */
     Path controlSocket() throws CommandFailure {
         if (node != null) {
-            return LocalClusterOption.node(local.playground(), node).controlSocket();
+            return LocalClusterOption.node(local.cluster(), node).controlSocket();
         }
         if (socket != null) {
             return socket;
@@ -193,7 +193,7 @@ public final class DaemonTargetOptions {
         if (machine.exists()) {
             return machineSocket();
         }
-        if (local.openPlayground() == null) {
+        if (local.openCluster() == null) {
             throw new CommandFailure(
                     "no daemon found: this machine belongs to no cluster, and there is no local test cluster in "
                             + local.directory() + "; 'quorate up' starts one");

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
-import org.quorate.cli.playground.LocalClusterDaemon;
-import org.quorate.cli.playground.LocalClusterDirectory;
+import org.quorate.cli.localcluster.LocalClusterDaemon;
+import org.quorate.cli.localcluster.LocalClusterDirectory;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.probe.NodeFactsCollector;
@@ -123,22 +123,22 @@ public final class DiagnosisTargetOptions {
     /** Returns the collector for the node from which the cluster is examined. */
     public NodeFactsCollector gatherer() throws CommandFailure {
         if (own == null) {
-            own = isPractice()
-                    ? ofPlayground()
+            own = isLocalCluster()
+                    ? ofLocalCluster()
                     : new NodeFactsCollector(
                             conf == null ? NodePaths.machine() : NodePaths.machine(conf.toAbsolutePath()));
         }
         return own;
     }
 
-    private boolean isPractice() throws CommandFailure {
+    private boolean isLocalCluster() throws CommandFailure {
         return node != null
                 || local.isChosen()
-                || (conf == null && !HostClusterDetector.here().exists() && local.openPlayground() != null);
+                || (conf == null && !HostClusterDetector.here().exists() && local.openCluster() != null);
     }
 
-    private NodeFactsCollector ofPlayground() throws CommandFailure {
-        LocalClusterDirectory directory = local.playground();
+    private NodeFactsCollector ofLocalCluster() throws CommandFailure {
+        LocalClusterDirectory directory = local.cluster();
         ownId = (node == null ? local.firstRunning() : LocalClusterOption.node(directory, node)).id();
         directory.nodes().forEach(each -> gatherers.put((long) each.id(), new NodeFactsCollector(site(each))));
         return Objects.requireNonNull(gatherers.get(ownId));

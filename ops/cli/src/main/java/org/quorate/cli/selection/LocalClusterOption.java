@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.playground.HaEventTail;
-import org.quorate.cli.playground.LocalClusterDaemon;
-import org.quorate.cli.playground.LocalClusterDirectory;
-import org.quorate.cli.playground.LocalClusterSnapshot;
-import org.quorate.cli.playground.LocalPmxcfsProcess;
+import org.quorate.cli.localcluster.HaEventTail;
+import org.quorate.cli.localcluster.LocalClusterDaemon;
+import org.quorate.cli.localcluster.LocalClusterDirectory;
+import org.quorate.cli.localcluster.LocalClusterSnapshot;
+import org.quorate.cli.localcluster.LocalPmxcfsProcess;
 import org.quorate.tools.corosync.QuorumTool;
 import picocli.CommandLine.Option;
 
@@ -77,7 +77,7 @@ public final class LocalClusterOption {
     }
 
     public boolean isRunning() throws CommandFailure {
-        LocalClusterDirectory found = openPlayground();
+        LocalClusterDirectory found = openCluster();
         return found != null && !found.running().isEmpty();
     }
 
@@ -86,13 +86,13 @@ public final class LocalClusterOption {
      * stopped.
      */
     public LocalClusterDaemon firstRunning() throws CommandFailure {
-        LocalClusterDirectory found = playground();
+        LocalClusterDirectory found = cluster();
         List<LocalClusterDaemon> running = found.running();
         return running.isEmpty() ? found.nodes().getFirst() : running.getFirst();
     }
 
     @Nullable
-    public LocalClusterDirectory openPlayground() throws CommandFailure {
+    public LocalClusterDirectory openCluster() throws CommandFailure {
         try {
             return LocalClusterDirectory.open(directory());
         } catch (IOException unusable) {
@@ -110,8 +110,8 @@ public final class LocalClusterOption {
     }
 
     /** Returns the local cluster, and fails if there is none. */
-    public LocalClusterDirectory playground() throws CommandFailure {
-        LocalClusterDirectory found = openPlayground();
+    public LocalClusterDirectory cluster() throws CommandFailure {
+        LocalClusterDirectory found = openCluster();
         if (found == null) {
             throw new CommandFailure("there is no local cluster in " + directory() + "; 'quorate up' creates one"
                     + (isChosen() ? " there if you add" + option() : ""));

@@ -41,7 +41,7 @@ public final class ReportArchiveReader {
     private static final int MAX_MEMBERS = 100;
     private static final int MAX_NODES = 256;
 
-    /** Commands contain {@link ClusterFacts#practice} as it is, so it must be no more than one option with one shell word. */
+    /** Commands contain {@link ClusterFacts#localDirOption} as it is, so it must be no more than one option with one shell word. */
     private static final Pattern DIRECTORY_OPTION =
             Pattern.compile("| --dir ([\\w@%+=:,./-]++|'[^']*+'(?:\\\\''[^']*+')*+)");
 

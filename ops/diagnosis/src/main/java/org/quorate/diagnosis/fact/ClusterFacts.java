@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param own the local node, which ran the queries
  * @param answers the result for every node in its node list, including itself, sorted by id
- * @param practice {@code null} for real machines; for a local cluster ({@code quorate up}), the suffix that its
+ * @param localDirOption {@code null} for real machines; for a local cluster ({@code quorate up}), the suffix that its
  *     commands need: {@code --dir DIR} with a leading space, or an empty string
  */
 public record ClusterFacts(
         RespondingNode own,
         List<NodeQueryResult> answers,
-        @Nullable String practice) {
+        @Nullable String localDirOption) {
     public ClusterFacts {
         List<NodeQueryResult> all = answers;
         answers = all.stream()
@@ -78,7 +78,7 @@ public record ClusterFacts(
                                         true)
                                 : each)
                         .toList(),
-                practice);
+                localDirOption);
     }
 
     /** Returns the nodes that answered, sorted by id. */

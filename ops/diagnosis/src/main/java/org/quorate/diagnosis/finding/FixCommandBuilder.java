@@ -38,7 +38,7 @@ public final class FixCommandBuilder {
      * {@linkplain TextFormatting#quoted quote} any text that came from a node.
      */
     public String on(long node, String command) {
-        if (node == cluster.own().id() || cluster.practice() != null) {
+        if (node == cluster.own().id() || cluster.localDirOption() != null) {
             return command;
         }
         return "ssh " + sshOptions(node) + TextFormatting.quoted("root@" + address(node)) + ' '
@@ -100,21 +100,21 @@ public final class FixCommandBuilder {
 
     /** Returns a command that restarts pmxcfs. In a local cluster, it runs inside the node's daemon, so that is restarted instead. */
     public String restartFiles(RespondingNode node, String onMachine) {
-        return cluster.practice() != null ? engine("restart", node) : on(node.id(), onMachine);
+        return cluster.localDirOption() != null ? engine("restart", node) : on(node.id(), onMachine);
     }
 
     /** Returns a command that prints the last lines that a unit has logged, or the node's log in a local cluster. */
     public String log(long node, String unit, int lines) {
-        return cluster.practice() != null
+        return cluster.localDirOption() != null
                 ? quorate("logs " + node)
                 : on(node, "journalctl -u " + name(unit) + " -n " + lines + " --no-pager");
     }
 
     private String engineHere(String verb, RespondingNode node) {
-        String practice = cluster.practice();
-        if (practice != null) {
-            return (verb.equals("start") ? "" : "quorate stop " + node.id() + practice + "; ") + "quorate start "
-                    + node.id() + practice;
+        String localDirOption = cluster.localDirOption();
+        if (localDirOption != null) {
+            return (verb.equals("start") ? "" : "quorate stop " + node.id() + localDirOption + "; ") + "quorate start "
+                    + node.id() + localDirOption;
         }
         if (!node.facts().mayHaveUnit(SystemdUnitFacts.ENGINE)) {
             String start = "corosync -c " + TextFormatting.quoted(absolute(file(node)));
@@ -150,9 +150,9 @@ public final class FixCommandBuilder {
     }
 
     private String take(RespondingNode to, RespondingNode from, String source, String target, boolean runsWithOther) {
-        if (cluster.practice() != null) {
+        if (cluster.localDirOption() != null) {
             // Each node of a local cluster has its own paths in its file, so the file cannot be copied.
-            return "quorate down" + cluster.practice() + " && quorate up" + cluster.practice();
+            return "quorate down" + cluster.localDirOption() + " && quorate up" + cluster.localDirOption();
         }
         String fresh = harmless(target) + ".new";
         String install = "mv -b " + TextFormatting.quoted(fresh) + ' ' + TextFormatting.quoted(absolute(target))
@@ -194,7 +194,7 @@ public final class FixCommandBuilder {
     }
 
     private CommandRisk riskOfTake(RespondingNode to, boolean runsWithOther) {
-        if (cluster.practice() != null) {
+        if (cluster.localDirOption() != null) {
             return new CommandRisk("quorum, while all nodes of the local cluster restart");
         }
         return restarts(to, runsWithOther) && to.facts().isQuorate()
@@ -288,7 +288,7 @@ public final class FixCommandBuilder {
 
     /** Returns a command like {@link #setTotem(Map)} that also removes keys. */
     public String setTotem(Map<String, Long> values, List<String> removed) {
-        if (cluster.practice() != null) {
+        if (cluster.localDirOption() != null) {
             return quorate("config advise");
         }
         String removals = removed.stream().map(key -> "/^\\s*" + key + ":/d; ").collect(Collectors.joining());
@@ -309,7 +309,7 @@ public final class FixCommandBuilder {
 
     /** Returns a sentence for each node that must come back before the command of {@link #setTotem} can succeed. */
     public List<String> obstaclesToSetTotem() {
-        if (cluster.practice() != null || cluster.own().facts().tree() != null) {
+        if (cluster.localDirOption() != null || cluster.own().facts().tree() != null) {
             return List.of();
         }
         return cluster.answers().stream()
@@ -339,6 +339,6 @@ public final class FixCommandBuilder {
 
     /** Returns a {@code quorate} command that addresses this cluster. */
     public String quorate(String words) {
-        return "quorate " + words + Objects.requireNonNullElse(cluster.practice(), "");
+        return "quorate " + words + Objects.requireNonNullElse(cluster.localDirOption(), "");
     }
 }

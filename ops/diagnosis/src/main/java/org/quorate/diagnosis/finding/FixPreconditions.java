@@ -34,7 +34,7 @@ record FixPreconditions(ClusterFacts cluster) {
 
     /** @param isSymptom whether the finding could have a cause, which a missing fact may hide */
     Finding apply(Finding finding, boolean isSymptom) {
-        if (finding.command().isEmpty() || cluster.practice() != null) {
+        if (finding.command().isEmpty() || cluster.localDirOption() != null) {
             return finding;
         }
         List<NodeQueryResult> logins = cluster.answers().stream()

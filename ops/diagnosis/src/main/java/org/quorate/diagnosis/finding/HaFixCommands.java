@@ -32,7 +32,7 @@ public final class HaFixCommands {
         return commands.on(
                 overview.source().id(),
                 "quorate ha-manager"
-                        + Objects.requireNonNullElse(overview.cluster().practice(), "") + ' ' + words);
+                        + Objects.requireNonNullElse(overview.cluster().localDirOption(), "") + ' ' + words);
     }
 
     /** Returns a service id as one shell word that cannot be read as an option. */
@@ -70,7 +70,7 @@ public final class HaFixCommands {
 
     /** Returns the command that shows what a service and its manager have logged on a node. */
     public String journal(String node, String sid) {
-        if (overview.cluster().practice() != null) {
+        if (overview.cluster().localDirOption() != null) {
             return haManager("explain " + word(sid));
         }
         Stream<String> own = overview

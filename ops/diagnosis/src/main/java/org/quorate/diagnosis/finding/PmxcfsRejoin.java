@@ -25,7 +25,7 @@ public final class PmxcfsRejoin {
                     "Give the node a valid /etc/corosync/corosync.conf first, and run the doctor again. Do not restart pmxcfs there before that.");
             return;
         }
-        if (!othersHaveFiles || exam.cluster().practice() != null) {
+        if (!othersHaveFiles || exam.cluster().localDirOption() != null) {
             finding.suggestFix(
                     "Do not restart pmxcfs there yet: this database could replace the cluster's, or be the only copy. Back it up with"
                             + " 'quorate fs backup FILE', bring the other nodes to quorum, and run the doctor again.");

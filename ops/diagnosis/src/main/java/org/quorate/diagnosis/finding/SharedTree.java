@@ -27,7 +27,7 @@ public record SharedTree(RespondingNode source, PmxcfsFacts tree, MountFacts vie
      * no reference: each of its nodes has a file with its own paths, and /etc/pve is not its mount.
      */
     public static Optional<SharedTree> of(ClusterFacts cluster) {
-        if (cluster.practice() != null) {
+        if (cluster.localDirOption() != null) {
             return Optional.empty();
         }
         return Stream.concat(Stream.of(cluster.own()), cluster.nodes().stream())

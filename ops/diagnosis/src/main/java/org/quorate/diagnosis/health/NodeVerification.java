@@ -203,7 +203,7 @@ public final class NodeVerification {
         String file = isReplicated ? "/etc/pve/corosync.conf" : "corosync.conf";
         // A file without a node list is valid for multicast, and a local cluster has a file for each node.
         if (ring.settings().nodes().isEmpty()
-                || cluster.practice() != null
+                || cluster.localDirOption() != null
                 || (!isReplicated && facts.conf() == null)) {
             return;
         }
@@ -227,7 +227,7 @@ public final class NodeVerification {
         RingFacts ring = facts.ring();
         if (tree == null) {
             if (cluster.replicatesFiles()
-                    && cluster.practice() == null
+                    && cluster.localDirOption() == null
                     && !facts.unknown().containsKey(NodeFacts.TREE)) {
                 mountFails("is not mounted", "the other nodes replicate it, but this one has no database");
             }

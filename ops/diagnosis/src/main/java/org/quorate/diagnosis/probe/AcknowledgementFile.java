@@ -37,8 +37,8 @@ public final class AcknowledgementFile {
     }
 
     public static AcknowledgementFile of(NodePaths nodePaths) {
-        NodePaths.LocalClusterNode practice = nodePaths.practice();
-        return new AcknowledgementFile(practice == null ? OF_THE_MACHINE : practice.state());
+        NodePaths.LocalClusterNode localNode = nodePaths.localNode();
+        return new AcknowledgementFile(localNode == null ? OF_THE_MACHINE : localNode.state());
     }
 
     public List<Acknowledgement> read() throws IOException {

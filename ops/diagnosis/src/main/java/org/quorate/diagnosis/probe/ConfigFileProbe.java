@@ -123,7 +123,7 @@ public final class ConfigFileProbe {
         Parsed file = parsed();
         CorosyncSettings settings = file.settings();
         String fingerprint = settings.isEncrypted() ? fingerprint(nodePaths, settings) : "";
-        NodePaths.LocalClusterNode localClusterNode = nodePaths.practice();
+        NodePaths.LocalClusterNode localClusterNode = nodePaths.localNode();
         ReadOnlyHostEnvironment machine = localClusterNode == null
                 ? new ReadOnlyHostEnvironment(null, null)
                 : new ReadOnlyHostEnvironment(localClusterNode.state().toString(), localClusterNode.name());

@@ -64,7 +64,7 @@ final class CorosyncLogProbe {
     /** Returns a program's last lines of this or a more severe priority, or an empty string if the node has no journal. */
     static String journal(NodePaths nodePaths, String identifier, String priority, ProbeDeadline probeDeadline)
             throws IOException {
-        if (nodePaths.practice() != null || !Files.isDirectory(StandardPaths.SYSTEMD_MARKER)) {
+        if (nodePaths.localNode() != null || !Files.isDirectory(StandardPaths.SYSTEMD_MARKER)) {
             return "";
         }
         return ProbeSubprocess.output(

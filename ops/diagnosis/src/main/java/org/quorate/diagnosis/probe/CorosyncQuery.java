@@ -47,7 +47,7 @@ final class CorosyncQuery {
                 .withReconnect(ReconnectPolicy.NEVER)
                 .withConnectTimeout(Duration.ofMillis(1))
                 .withCallTimeout(timeout);
-        NodePaths.LocalClusterNode localClusterNode = nodePaths.practice();
+        NodePaths.LocalClusterNode localClusterNode = nodePaths.localNode();
         try (Cluster cluster = localClusterNode == null
                 ? Cluster.connect(options)
                 : Cluster.connect(localClusterNode.sockets(), options)) {

@@ -1,6 +1,7 @@
 package org.quorate.diagnosis.probe;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
@@ -61,14 +62,18 @@ public final class FactsJson {
         for (Class<?> type : List.of(List.class, Map.class, String.class)) {
             mapper.configOverride(type).setSetterInfo(JsonSetter.Value.construct(Nulls.AS_EMPTY, Nulls.SKIP));
         }
-        return mapper.addMixIn(ClusterFacts.class, NullablePractice.class);
+        return mapper.addMixIn(ClusterFacts.class, LocalDirOptionMember.class);
     }
 
-    /** Exempts {@link ClusterFacts#practice} from the rule above, because an empty text there means a local cluster. */
-    private interface NullablePractice {
+    /**
+     * Gives {@link ClusterFacts#localDirOption} the name that it has in reports, and exempts it from the rule above, because an empty
+     * text there means a local cluster.
+     */
+    private interface LocalDirOptionMember {
+        @JsonProperty("practice")
         @JsonSetter(nulls = Nulls.SET)
         @Nullable
-        String practice();
+        String localDirOption();
     }
 
     public static JsonNode write(NodeFacts facts) {

@@ -96,14 +96,14 @@ final class HaFilesProbe {
                 probeDeadline.less(100), "sh", "-c", SCRIPT, nodePaths.mount().toString());
         int start = output.indexOf('\n') + 1;
         Map<String, String> files = files(output, start);
-        if (nodePaths.practice() == null && UnixAccounts.effectiveUser() != 0) {
+        if (nodePaths.localNode() == null && UnixAccounts.effectiveUser() != 0) {
             // A secret that this user may not read is no damage.
             files.replaceAll((_, text) -> ResourceSecrets.withoutReferences(text));
         }
         HaFileSummary summary = new HaFileSummary(files, tree.facts().online().keySet());
         long changedMs = 1000 * Long.parseLong(output.substring(0, start).strip());
         WatchdogChoice watchdog =
-                nodePaths.practice() == null ? WatchdogAvailability.choice() : new WatchdogChoice("", List.of());
+                nodePaths.localNode() == null ? WatchdogAvailability.choice() : new WatchdogChoice("", List.of());
         HaDeviceFacts devices = new HaDeviceFacts(
                 watchdog.device(), watchdog.refusals(), fenceFaults(summary.managerStatus()), summary.unprovableOff());
         return summary.state(changedMs)
@@ -151,7 +151,7 @@ final class HaFilesProbe {
     }
 
     private static String watchdogProblem(NodePaths nodePaths, HaFileSummary summary) {
-        if (nodePaths.practice() != null) {
+        if (nodePaths.localNode() != null) {
             return "";
         }
         return WatchdogAvailability.problem().orElse(summary.watchdogProblem(nodePaths.nodeName()));

@@ -15,10 +15,10 @@ import org.quorate.host.StandardPaths;
  * The locations of one node's files.
  *
  * @param database the pmxcfs database
- * @param practice {@code null} for the machine's own node
+ * @param localNode {@code null} for the machine's own node
  */
 public record NodePaths(
-        Path conf, Path mount, Path database, @Nullable LocalClusterNode practice) {
+        Path conf, Path mount, Path database, @Nullable LocalClusterNode localNode) {
     /**
      * A node of a local cluster ({@code quorate up}). Machine-wide facts are not collected for it.
      *
@@ -41,7 +41,7 @@ public record NodePaths(
 
     /** Returns the name by which the node list knows this node: for the machine's own node, the host name without its domain. */
     public String nodeName() {
-        return practice != null ? practice.name() : new LocalHostEnvironment(null, null).shortHostName();
+        return localNode != null ? localNode.name() : new LocalHostEnvironment(null, null).shortHostName();
     }
 
     Path filesDirectory() {
@@ -50,12 +50,12 @@ public record NodePaths(
 
     /** Returns the directory in which the HA daemons record their events. */
     Path haDirectory() {
-        return practice != null ? practice.state().resolve("ha") : HaAutostart.STATE;
+        return localNode != null ? localNode.state().resolve("ha") : HaAutostart.STATE;
     }
 
     Path stateDirectory(CorosyncSettings settings) {
-        return practice != null
-                ? practice.state()
+        return localNode != null
+                ? localNode.state()
                 : Path.of(settings.values().getOrDefault("system.state_dir", StandardPaths.COROSYNC_STATE.toString()));
     }
 }

@@ -64,7 +64,7 @@ public final class PmxcfsProbe {
                 && mount.type().startsWith("fuse");
         if (!isMounted) {
             // A local cluster runs without a mount where FUSE is unavailable.
-            return nodePaths.practice() == null && Files.exists(nodePaths.database())
+            return nodePaths.localNode() == null && Files.exists(nodePaths.database())
                     ? Optional.of(notMounted(nodePaths))
                     : Optional.empty();
         }
@@ -148,7 +148,7 @@ public final class PmxcfsProbe {
                 guests,
                 parts[5].split(" ")[0]);
         MountReading details = MountReading.parse(parts[8], parts[9], parts[10]);
-        boolean isMachine = nodePaths.practice() == null;
+        boolean isMachine = nodePaths.localNode() == null;
         Optional<PmxcfsHealthQuery.Answer> health = isMachine
                         && nodePaths.mount().equals(StandardPaths.ETC_PVE)
                 ? PmxcfsHealthQuery.ask(StandardPaths.PMXCFS_RUN.resolve("control.sock"), probeDeadline.less(50))
@@ -232,7 +232,7 @@ public final class PmxcfsProbe {
                 guests,
                 joining,
                 Files.exists(directory.resolve("join.json")),
-                nodePaths.practice() == null && isChanging(),
+                nodePaths.localNode() == null && isChanging(),
                 isReadable ? nodePaths.database().toFile().length() : -1,
                 isReadable ? journalBytes(directory) : -1,
                 keptTrees(nodePaths));

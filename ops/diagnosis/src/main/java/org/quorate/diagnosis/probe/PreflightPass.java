@@ -78,7 +78,7 @@ final class PreflightPass {
                 services,
                 CompiledRules.of(resources.order().withImpliedRules(Rule.enabledIn(rules)), members.keySet()),
                 figures.measured());
-        if (nodePaths.practice() != null) {
+        if (nodePaths.localNode() != null) {
             // A local cluster emulates its services.
             return new PreflightFacts(
                     placements,

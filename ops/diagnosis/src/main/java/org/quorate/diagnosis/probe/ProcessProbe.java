@@ -22,8 +22,8 @@ final class ProcessProbe {
     private ProcessProbe() {}
 
     static List<ProcessFacts> read(NodePaths nodePaths) {
-        Map<String, Long> pids = nodePaths.practice() != null
-                ? nodePaths.practice().pids().get()
+        Map<String, Long> pids = nodePaths.localNode() != null
+                ? nodePaths.localNode().pids().get()
                 : ofThisMachine(List.of(ProcessFacts.ENGINE, ProcessFacts.FILES));
         return pids.entrySet().stream()
                 .flatMap(each -> program(each.getKey(), each.getValue()).stream())

@@ -144,7 +144,7 @@ final class StagedProbeRunner {
         this.serviceProbe = serviceProbe;
         this.whole = whole;
         this.early = whole.less(LAST_STAGE_MS);
-        this.isMachine = nodePaths.practice() == null;
+        this.isMachine = nodePaths.localNode() == null;
     }
 
     /** Runs the probes and returns within the budget. A probe that has not finished by then is listed as unknown. */

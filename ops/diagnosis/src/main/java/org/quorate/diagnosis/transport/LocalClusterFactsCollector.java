@@ -27,7 +27,7 @@ public final class LocalClusterFactsCollector implements ClusterFactsCollector.W
      * Creates the collector.
      *
      * @param gatherers the collector of each node, by node id
-     * @param option see {@link ClusterFacts#practice}
+     * @param option see {@link ClusterFacts#localDirOption}
      */
     public LocalClusterFactsCollector(SortedMap<Long, NodeFactsCollector> gatherers, long ownId, String option) {
         this.gatherers = gatherers;

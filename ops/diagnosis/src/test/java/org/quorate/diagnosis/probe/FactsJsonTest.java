@@ -16,11 +16,17 @@ class FactsJsonTest {
 
     @Test
     void realMachinesAndLocalClustersStayDistinct() throws IOException {
-        for (String practice : Arrays.asList(null, "", " --dir /srv/cluster")) {
-            ClusterFacts facts = new ClusterFacts(machines.own(), machines.answers(), practice);
+        for (String localDirOption : Arrays.asList(null, "", " --dir /srv/cluster")) {
+            ClusterFacts facts = new ClusterFacts(machines.own(), machines.answers(), localDirOption);
             assertThat(FactsJson.MAPPER.readValue(FactsJson.MAPPER.writeValueAsBytes(facts), ClusterFacts.class))
                     .isEqualTo(facts);
         }
+    }
+
+    @Test
+    void theMemberKeepsTheNameThatEarlierReportsHave() {
+        ObjectNode json = FactsJson.MAPPER.valueToTree(new ClusterFacts(machines.own(), machines.answers(), ""));
+        assertThat(json.fieldNames()).toIterable().containsExactlyInAnyOrder("own", "answers", "practice");
     }
 
     @Test

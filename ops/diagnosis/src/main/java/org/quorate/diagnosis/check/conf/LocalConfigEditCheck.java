@@ -89,7 +89,7 @@ public final class LocalConfigEditCheck extends HealthCheck {
     /** Returns whether the node's /etc/pve is current, and its local file says something else. */
     static boolean isIn(DoctorCheckContext exam, RespondingNode node) {
         CorosyncSettings written = node.facts().written();
-        return exam.cluster().practice() == null
+        return exam.cluster().localDirOption() == null
                 && !written.nodes().isEmpty()
                 && !SharedTree.isChanging(exam.cluster())
                 && SharedTree.on(node)

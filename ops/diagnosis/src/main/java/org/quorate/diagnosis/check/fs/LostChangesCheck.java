@@ -27,7 +27,7 @@ public final class LostChangesCheck extends HealthCheck {
             PmxcfsFacts pmxcfsFacts = node.facts().tree();
             Integer kept = pmxcfsFacts == null ? null : pmxcfsFacts.keptTrees();
             if (kept != null && kept > 0) {
-                String which = exam.cluster().practice() == null ? "" : " --node " + node.id();
+                String which = exam.cluster().localDirOption() == null ? "" : " --node " + node.id();
                 exam.report(Severity.WARNING, node.id(), node + " lost changes to /etc/pve at a merge")
                         .because(
                                 "it has " + TextFormatting.count(kept, "saved database") + " that nobody has discarded")

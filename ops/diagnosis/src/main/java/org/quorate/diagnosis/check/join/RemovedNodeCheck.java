@@ -122,7 +122,7 @@ public final class RemovedNodeCheck extends HealthCheck {
 
     private static void advise(DoctorCheckContext exam, RespondingNode node, FindingBuilder finding) {
         PmxcfsFacts tree = node.facts().tree();
-        if (exam.cluster().practice() != null) {
+        if (exam.cluster().localDirOption() != null) {
             finding.suggestFix(
                     "Stop that node.", CommandRisk.NOTHING, exam.commands().quorate("stop " + node.id()));
         } else if (tree == null) {

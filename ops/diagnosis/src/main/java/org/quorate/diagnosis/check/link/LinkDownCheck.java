@@ -32,7 +32,7 @@ public final class LinkDownCheck extends HealthCheck {
     public void examine(DoctorCheckContext exam) {
         LinkFault.infer(exam, Part.CONNECTION, ways(exam), linkFault -> {
             FindingBuilder findingBuilder = linkFault.report(exam, "is down");
-            if (exam.cluster().practice() != null) {
+            if (exam.cluster().localDirOption() != null) {
                 findingBuilder.suggestFix(
                         "If the partition is simulated, heal it.",
                         CommandRisk.NOTHING,

@@ -33,7 +33,7 @@ public final class NodeIsolatedCheck extends HealthCheck {
     public void examine(DoctorCheckContext exam) {
         RespondingNode own = exam.cluster().own();
         RingFacts ring = own.facts().ring();
-        if (ring == null || ring.hasMajority() || exam.cluster().practice() != null) {
+        if (ring == null || ring.hasMajority() || exam.cluster().localDirOption() != null) {
             return;
         }
         List<NodeQueryResult> missing = exam.cluster().answers().stream()

@@ -154,7 +154,7 @@ public final class NodeNotMemberCheck extends HealthCheck {
             findingBuilder
                     .because("none of its addresses answers a ping")
                     .suggestFix("Check its power and cables." + removal(exam));
-        } else if (exam.cluster().practice() != null) {
+        } else if (exam.cluster().localDirOption() != null) {
             findingBuilder
                     .because("corosync is running on it, but receives nothing from the other nodes")
                     .suggestFix(

@@ -48,13 +48,13 @@ public final class SchedulingStallCheck extends HealthCheck {
                         .suggestFix(
                                 "Find out what was running at that time."
                                         + " Once the cause is fixed, this command clears the recorded stalls.",
-                                exam.cluster().practice() == null
+                                exam.cluster().localDirOption() == null
                                         ? new CommandRisk("corosync's record of these stalls")
                                         : CommandRisk.RESTARTS_COROSYNC,
                                 exam.commands()
                                         .on(
                                                 node.id(),
-                                                exam.cluster().practice() == null
+                                                exam.cluster().localDirOption() == null
                                                         ? "corosync-cmapctl -m stats -s stats.clear.schedmiss u32 1"
                                                         : exam.commands().engine("restart", node)));
             }

@@ -22,7 +22,7 @@ public final class SwappingCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        for (RespondingNode node : exam.cluster().practice() == null ? exam.nodes() : List.<RespondingNode>of()) {
+        for (RespondingNode node : exam.cluster().localDirOption() == null ? exam.nodes() : List.<RespondingNode>of()) {
             node.facts().programs().stream()
                     .filter(each -> each.swappedKib() > 0 && 3 * each.swappedKib() >= each.residentKib())
                     .findFirst()

@@ -48,7 +48,7 @@ public final class SplitBrainCheck extends HealthCheck {
                                         + " Afterwards 'quorate fs conflicts' on the side that lost lists its changes.",
                                 new CommandRisk(
                                         "quorum on that node, so its /etc/pve becomes read-only, and HA there fences it"),
-                                exam.cluster().practice() != null
+                                exam.cluster().localDirOption() != null
                                         ? exam.commands().quorate("stop " + node.id())
                                         : exam.commands().on(node.id(), "systemctl stop corosync"));
             }

@@ -73,10 +73,10 @@ public final class PmxcfsStoppedCheck extends HealthCheck {
                 }
                 findingBuilder.suggestFix(
                         "Start pmxcfs.",
-                        exam.cluster().practice() != null
+                        exam.cluster().localDirOption() != null
                                 ? CommandRisk.RESTARTS_COROSYNC
                                 : UnitCommands.riskOfStart(node, SystemdUnitFacts.FILES),
-                        exam.cluster().practice() != null
+                        exam.cluster().localDirOption() != null
                                 ? exam.commands().engine("restart", node)
                                 : UnitCommands.start(exam, node, SystemdUnitFacts.FILES));
             }

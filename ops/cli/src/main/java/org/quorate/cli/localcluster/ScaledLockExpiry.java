@@ -1,4 +1,4 @@
-package org.quorate.cli.playground;
+package org.quorate.cli.localcluster;
 
 import java.util.HashMap;
 import java.util.Map;

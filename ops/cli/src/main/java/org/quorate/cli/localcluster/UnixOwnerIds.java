@@ -1,4 +1,4 @@
-package org.quorate.cli.playground;
+package org.quorate.cli.localcluster;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package org.quorate.cli.playground;
+package org.quorate.cli.localcluster;
 
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
