@@ -79,6 +79,12 @@ class SingleReaderTest {
     }
 
     @Test
+    void theControlSocketOfPmxcfs() {
+        // The other two are servers.
+        assertOnlyIn(List.of("FsControlFrame.read("), "FsControlClient", "ControlServer", "PvecmStatusTraining");
+    }
+
+    @Test
     void theMountOfTheClusterFileSystem() {
         assertOnlyIn(
                 List.of("implements ClusterFileSystem"),

@@ -2,15 +2,7 @@ package org.quorate.pmxcfs.control;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.Channels;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,18 +11,15 @@ import org.quorate.clusterfs.journal.PathHistory;
 import org.quorate.clusterfs.message.EntryUpdateCodec;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
+import org.quorate.host.FsControlClient;
 import org.quorate.host.FsControlFrame;
 
 /** The client of a running file system's control socket. It is confined to one thread. */
 public final class FileSystemClient implements AutoCloseable {
-    private final SocketChannel channel;
-    private final DataInputStream in;
-    private final DataOutputStream out;
+    private final FsControlClient connection;
 
-    private FileSystemClient(SocketChannel channel) {
-        this.channel = channel;
-        this.in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(channel)));
-        this.out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)));
+    private FileSystemClient(FsControlClient connection) {
+        this.connection = connection;
     }
 
     /**
@@ -39,23 +28,14 @@ public final class FileSystemClient implements AutoCloseable {
      * @throws IOException if no process is listening there
      */
     public static FileSystemClient connect(Path socket) throws IOException {
-        SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
-        try {
-            channel.connect(UnixDomainSocketAddress.of(socket));
-            return new FileSystemClient(channel);
-        } catch (IOException e) {
-            channel.close();
-            throw e;
-        }
+        return new FileSystemClient(new FsControlClient(socket, FsControlFrame.LARGEST_ANSWER));
     }
 
     private byte[] ask(FsControlFrame request) throws IOException, RefusedException {
-        request.write(out);
-        return answer().data();
+        return accepted(connection.ask(request)).data();
     }
 
-    private FsControlFrame answer() throws IOException, RefusedException {
-        FsControlFrame answer = FsControlFrame.read(in, FsControlFrame.LARGEST_ANSWER);
+    private static FsControlFrame accepted(FsControlFrame answer) throws RefusedException {
         if (answer.number() != 0) {
             throw new RefusedException(answer.number(), answer.word());
         }
@@ -149,13 +129,13 @@ public final class FileSystemClient implements AutoCloseable {
 
     /** Returns a consistent snapshot of the whole tree. */
     public TreeSnapshot snapshot() throws IOException, RefusedException {
-        FsControlFrame.request(FsControlRequestHandler.SNAPSHOT).write(out);
-        FsControlFrame first = answer();
+        FsControlFrame first = accepted(connection.ask(FsControlFrame.request(FsControlRequestHandler.SNAPSHOT)));
         List<Entry> entries = new ArrayList<>();
         try {
             int count = Integer.parseInt(String.join("", first.texts()));
             for (int i = 0; i < count; i++) {
-                entries.add(EntryUpdateCodec.decode(answer().data()).orThrow());
+                entries.add(EntryUpdateCodec.decode(accepted(connection.next()).data())
+                        .orThrow());
             }
         } catch (IllegalArgumentException malformed) {
             throw new IOException("malformed response: " + malformed.getMessage(), malformed);
@@ -166,7 +146,7 @@ public final class FileSystemClient implements AutoCloseable {
     @Override
     public void close() {
         try {
-            channel.close();
+            connection.close();
         } catch (IOException e) {
             // No data is lost if closing fails.
         }

@@ -2,24 +2,19 @@ package org.quorate.diagnosis.probe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.Channels;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.ReplicationFacts;
+import org.quorate.host.FsControlClient;
 import org.quorate.host.FsControlFrame;
 
 /** Asks Quorate's pmxcfs over its control socket whether its replication works. */
@@ -37,24 +32,25 @@ final class PmxcfsHealthQuery {
         if (!Files.isWritable(socket)) {
             return Optional.empty();
         }
-        // Closing the channel also ends an exchange that has timed out.
-        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-            return deadline.await(ProbeDeadline.begin("pmxcfs", () -> exchange(channel, socket)))
-                    .map(PmxcfsHealthQuery::parse);
+        Future<Optional<String>> exchange = ProbeDeadline.begin("pmxcfs", () -> exchange(socket));
+        try {
+            return deadline.await(exchange).map(PmxcfsHealthQuery::parse);
+        } finally {
+            exchange.cancel(true);
         }
     }
 
-    private static Optional<String> exchange(SocketChannel channel, Path socket) throws IOException {
+    private static Optional<String> exchange(Path socket) throws IOException {
+        FsControlClient pmxcfs;
         try {
-            channel.connect(UnixDomainSocketAddress.of(socket));
+            pmxcfs = new FsControlClient(socket, MAX_ANSWER_BYTES);
         } catch (IOException leftByAnEarlierProcess) {
             return Optional.empty();
         }
-        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)));
-        FsControlFrame.request("health").write(out);
-        FsControlFrame answer =
-                FsControlFrame.read(new DataInputStream(Channels.newInputStream(channel)), MAX_ANSWER_BYTES);
-        return answer.number() == 0 ? Optional.of(new String(answer.data(), UTF_8)) : Optional.empty();
+        try (pmxcfs) {
+            FsControlFrame answer = pmxcfs.ask(FsControlFrame.request("health"));
+            return answer.number() == 0 ? Optional.of(new String(answer.data(), UTF_8)) : Optional.empty();
+        }
     }
 
     static Answer parse(String text) {

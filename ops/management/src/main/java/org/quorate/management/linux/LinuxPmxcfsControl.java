@@ -2,15 +2,9 @@ package org.quorate.management.linux;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.Channels;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +18,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.quorate.ha.store.Members;
+import org.quorate.host.FsControlClient;
 import org.quorate.host.FsControlFrame;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
@@ -115,9 +110,9 @@ public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
 
     /** Returns the answer, or nothing if the pmxcfs is Proxmox's or does not know the request. */
     private Optional<String> ask(String request) throws IOException {
-        SocketChannel channel;
+        FsControlClient pmxcfs;
         try {
-            channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
+            pmxcfs = new FsControlClient(socket, FsControlFrame.LARGEST_ANSWER);
         } catch (SocketException nobodyListens) {
             if (equals(OF_THE_MACHINE) && Files.isSymbolicLink(StandardPaths.ETC_PVE.resolve("local"))) {
                 return Optional.empty();
@@ -125,11 +120,8 @@ public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
             throw new IOException(
                     "pmxcfs is not running (" + socket + ": " + nobodyListens.getMessage() + ')', nobodyListens);
         }
-        try (channel) {
-            FsControlFrame.request(request)
-                    .write(new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel))));
-            FsControlFrame answer = FsControlFrame.read(
-                    new DataInputStream(Channels.newInputStream(channel)), FsControlFrame.LARGEST_ANSWER);
+        try (pmxcfs) {
+            FsControlFrame answer = pmxcfs.ask(FsControlFrame.request(request));
             return switch (answer.number()) {
                 case 0 -> Optional.of(new String(answer.data(), UTF_8));
                 case Errno.ENOSYS -> Optional.empty();
