@@ -85,6 +85,13 @@ class SingleReaderTest {
     }
 
     @Test
+    void theHostKeyOptionsOfSsh() {
+        assertOnlyIn(
+                List.of("-oBatchMode", "-oStrictHostKey", "-oHostKeyAlias", "-oUserKnown", "-oGlobalKnown"),
+                "SshCommand");
+    }
+
+    @Test
     void theMountOfTheClusterFileSystem() {
         assertOnlyIn(
                 List.of("implements ClusterFileSystem"),

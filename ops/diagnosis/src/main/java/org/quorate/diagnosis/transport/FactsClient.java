@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.NodeQueryResult;
@@ -14,6 +13,8 @@ import org.quorate.diagnosis.probe.NodePaths;
 import org.quorate.diagnosis.probe.ProbeClock;
 import org.quorate.diagnosis.probe.ProbeDeadline;
 import org.quorate.diagnosis.probe.ProbeSubprocess;
+import org.quorate.host.SshCommand;
+import org.quorate.host.SshCommand.HostKeyPolicy;
 
 /** Queries one node for its facts, over HTTPS or, failing that, over ssh as root. */
 final class FactsClient {
@@ -105,14 +106,11 @@ final class FactsClient {
         // The known hosts are in /etc/pve, and ssh would hang with it.
         if (!ProbeSubprocess.isStuckOn(site.mount().toString())) {
             try {
-                return ssh(
-                        node,
-                        soFar.address(),
-                        true,
-                        deadline,
-                        "-oHostKeyAlias=" + name,
-                        "-oGlobalKnownHostsFile=/etc/ssh/ssh_known_hosts " + site.mount() + "/nodes/" + name
-                                + "/ssh_known_hosts");
+                SshCommand ssh = command(HostKeyPolicy.REFUSE)
+                        .knownAs(name)
+                        .withGlobalKnownHosts(
+                                "/etc/ssh/ssh_known_hosts " + site.mount() + "/nodes/" + name + "/ssh_known_hosts");
+                return query(ssh, node, soFar.address(), true, deadline);
             } catch (IOException e) {
                 if (soFar.facts() != null || !String.valueOf(e.getMessage()).contains("Host key verification failed")) {
                     throw e;
@@ -121,36 +119,25 @@ final class FactsClient {
         }
         return soFar.facts() != null
                 ? soFar
-                : ssh(
-                        node,
-                        soFar.address(),
-                        false,
-                        deadline,
-                        "-oUserKnownHostsFile=/dev/null",
-                        "-oGlobalKnownHostsFile=/dev/null");
+                : query(command(HostKeyPolicy.ACCEPT), node, soFar.address(), false, deadline);
     }
 
-    private static NodeQueryResult ssh(
+    private static SshCommand command(HostKeyPolicy policy) {
+        return SshCommand.asRoot(policy, Math.round(ProbeClock.SYSTEM.slowdown()))
+                .with("-oForwardAgent=no", "-oLogLevel=ERROR");
+    }
+
+    private static NodeQueryResult query(
+            SshCommand ssh,
             CorosyncSettings.ConfiguredNode node,
             String address,
-            boolean isStrict,
-            ProbeDeadline deadline,
-            String... options)
+            boolean isProven,
+            ProbeDeadline deadline)
             throws IOException {
-        List<String> arguments = new ArrayList<>(List.of(options));
-        arguments.addAll(List.of(
-                "-oStrictHostKeyChecking=" + (isStrict ? "yes" : "no"),
-                "-oBatchMode=yes",
-                "-oConnectTimeout=" + Math.round(ProbeClock.SYSTEM.slowdown()),
-                "-oForwardAgent=no",
-                "-oLogLevel=ERROR",
-                "-l",
-                "root",
-                "--",
-                address,
-                "quorate doctor --facts"));
+        List<String> words = ssh.to(address, "quorate doctor --facts");
         long sentMs = System.currentTimeMillis();
-        String output = ProbeSubprocess.output(deadline, "ssh", arguments.toArray(String[]::new));
-        return result(node, address, output.getBytes(UTF_8), "", sentMs, isStrict);
+        String output = ProbeSubprocess.output(
+                deadline, words.getFirst(), words.stream().skip(1).toArray(String[]::new));
+        return result(node, address, output.getBytes(UTF_8), "", sentMs, isProven);
     }
 }

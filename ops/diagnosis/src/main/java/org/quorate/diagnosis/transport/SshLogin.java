@@ -8,26 +8,26 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.host.SshCommand;
+import org.quorate.host.SshCommand.HostKeyPolicy;
 import org.quorate.host.StandardPaths;
 
 /** Logs in on a node as root, only if ssh already knows its host key, and without changing any file of ssh. */
 final class SshLogin {
-    /** Options on the command line override root's configuration, which still supplies ports, keys and jump hosts. */
-    private static final List<String> OPTIONS = List.of(
-            "-Taxlroot",
-            "-oBatchMode=yes",
-            "-oStrictHostKeyChecking=yes",
-            "-oUpdateHostKeys=no",
-            "-oCheckHostIP=no",
-            "-oAddKeysToAgent=no",
-            "-oControlPath=none",
-            "-oClearAllForwardings=yes",
-            "-oPermitLocalCommand=no",
-            "-oRemoteCommand=none",
-            "-oConnectTimeout=5",
-            "-oServerAliveInterval=5",
-            "-oServerAliveCountMax=5",
-            "-oLogLevel=INFO");
+    /** Root's configuration still supplies ports, keys and jump hosts. */
+    private static final SshCommand SSH = SshCommand.asRoot(HostKeyPolicy.REFUSE, 5)
+            .with(
+                    "-oUpdateHostKeys=no",
+                    "-oCheckHostIP=no",
+                    "-oAddKeysToAgent=no",
+                    "-oControlPath=none",
+                    "-oClearAllForwardings=yes",
+                    "-oPermitLocalCommand=no",
+                    "-oRemoteCommand=none",
+                    "-oServerAliveInterval=5",
+                    "-oServerAliveCountMax=5",
+                    "-oLogLevel=INFO",
+                    "-Tax");
 
     /** sshd and fail2ban lock out an address after a few failed logins, and the cluster itself needs its ssh. */
     private static final int MAX_REFUSALS = 2;
@@ -90,18 +90,10 @@ final class SshLogin {
 
     /** A key that differs from a known one is final. Only an unknown key is looked up under another name. */
     private <T> T connect(String address, Attempt<T> attempt) throws IOException {
-        Iterator<List<String>> lookups = hostKeyLookups(address).iterator();
+        Iterator<SshCommand> lookups = hostKeyLookups(address).iterator();
         while (true) {
-            List<String> command = new ArrayList<>(List.of("ssh"));
-            command.addAll(OPTIONS);
-            command.addAll(lookups.next());
-            if (sharedKeys == SharedKeys.HANGING) {
-                // That file may be a link into /etc/pve.
-                command.add("-oGlobalKnownHostsFile=none");
-            }
-            command.addAll(List.of("--", address, RuntimeTransfer.REMOTE_COMMAND));
             try {
-                return attempt.run(address, command);
+                return attempt.run(address, lookups.next().to(address, RuntimeTransfer.REMOTE_COMMAND));
             } catch (ProbeSession.EndedException failed) {
                 if (!isUnknownKey(failed) || !lookups.hasNext()) {
                     throw failed;
@@ -110,19 +102,21 @@ final class SshLogin {
         }
     }
 
-    private List<List<String>> hostKeyLookups(String address) {
-        List<List<String>> lookups = new ArrayList<>();
+    private List<SshCommand> hostKeyLookups(String address) {
+        // The machine's file of known hosts may be a link into /etc/pve.
+        SshCommand ssh = sharedKeys == SharedKeys.HANGING ? SSH.withGlobalKnownHosts("none") : SSH;
+        List<SshCommand> lookups = new ArrayList<>();
         if (sharedKeys == SharedKeys.READABLE) {
-            lookups.add(List.of(
-                    "-oHostKeyAlias=" + name,
-                    "-oUserKnownHostsFile=" + StandardPaths.ETC_PVE + "/nodes/" + name + "/ssh_known_hosts",
-                    "-oGlobalKnownHostsFile=none"));
-            lookups.add(List.of("-oHostKeyAlias=" + name));
+            lookups.add(ssh.knownAs(name)
+                    .withUserKnownHosts(StandardPaths.ETC_PVE + "/nodes/" + name + "/ssh_known_hosts")
+                    .withGlobalKnownHosts("none"));
+            lookups.add(ssh.knownAs(name));
         }
-        lookups.add(List.of());
+        lookups.add(ssh);
         addresses.stream()
                 .filter(other -> !other.equals(address))
-                .forEach(other -> lookups.add(List.of("-oHostKeyAlias=" + other)));
+                .map(ssh::knownAs)
+                .forEach(lookups::add);
         return lookups.stream().distinct().toList();
     }
 

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.quorate.client.VoteInfo;
+import org.quorate.host.SshCommand;
+import org.quorate.host.SshCommand.HostKeyPolicy;
 import org.quorate.host.StandardPaths;
 import org.quorate.host.Subprocess;
 import org.quorate.management.OperationException;
@@ -252,17 +254,11 @@ public final class QdeviceSetup {
             if (!node.name().equals(managedHost.name()) && !absent.contains(node)) {
                 nodes.add(new RemoteHost(
                         node.name(),
-                        List.of(
-                                "ssh",
-                                "-oBatchMode=yes",
-                                "-oConnectTimeout=10",
-                                "-oHostKeyAlias=" + node.name(),
-                                "-oUserKnownHostsFile="
-                                        + EtcPve.NODES.resolve(node.name()).resolve("ssh_known_hosts") + ' '
-                                        + EtcPve.PRIVATE.resolve("known_hosts"),
-                                "-lroot",
-                                "--",
-                                node.addresses().firstEntry().getValue())));
+                        SshCommand.asRoot(HostKeyPolicy.AS_CONFIGURED, 10)
+                                .knownAs(node.name())
+                                .withUserKnownHosts(EtcPve.NODES.resolve(node.name(), "ssh_known_hosts") + " "
+                                        + EtcPve.PRIVATE.resolve("known_hosts"))
+                                .to(node.addresses().firstEntry().getValue())));
             }
         }
         return nodes;

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.quorate.host.SshCommand;
+import org.quorate.host.SshCommand.HostKeyPolicy;
 import org.quorate.host.StandardPaths;
 import org.quorate.host.Subprocess;
 import org.quorate.management.OperationException;
@@ -81,7 +83,7 @@ public final class SshPeerApi implements PeerApi {
         String line = words.stream()
                 .map(word -> "'" + word.replace("'", "'\\''") + "'")
                 .collect(Collectors.joining(" "));
-        return List.of("ssh", "-o", "BatchMode=yes", "-o", "ConnectTimeout=10", "-l", "root", "--", host, line);
+        return SshCommand.asRoot(HostKeyPolicy.AS_CONFIGURED, 10).to(host, line);
     }
 
     @Override

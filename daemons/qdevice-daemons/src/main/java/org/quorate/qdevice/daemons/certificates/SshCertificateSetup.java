@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.quorate.host.SshCommand;
+import org.quorate.host.SshCommand.HostKeyPolicy;
 import org.quorate.host.Subprocess;
 import org.quorate.qdevice.QdeviceStatusTextBuilder;
 
@@ -23,7 +25,7 @@ public record SshCertificateSetup(
      */
     public record RemoteHost(String name, List<String> ssh) {
         public static RemoteHost at(String host) {
-            return new RemoteHost(host, List.of("ssh", "-o", "ConnectTimeout=10", "-l", "root", "--", host));
+            return new RemoteHost(host, SshCommand.asRoot(HostKeyPolicy.ASK, 10).to(host));
         }
 
         /** Runs a shell command line on the machine and returns its output. */
