@@ -43,7 +43,27 @@ public final class PeerClient {
      * @param addresses numeric addresses or host names, the likeliest first
      * @param mayBeOld whether it is missing from the {@link ProvingNodes}, so that the search may end at a server without a proof
      */
-    public record Peer(String name, List<String> addresses, boolean mayBeOld) {}
+    public record Peer(String name, List<String> addresses, boolean mayBeOld) {
+        /** Returns a member of the cluster, as this machine's copy of the {@link ProvingNodes} knows it. */
+        public static Peer member(String name, List<String> addresses) {
+            return new Peer(name, addresses, !ProvingNodes.lists(name));
+        }
+
+        /**
+         * Refuses a listed node that has given no proof. While its quorate-api is stopped, any of its users can listen on the port and
+         * pretend to be an old release.
+         *
+         * @param key names the secret for the operator
+         */
+        public void requireProof(boolean isProven, String key) throws IOException {
+            if (!isProven && !mayBeOld) {
+                throw new IOException("the program that answers for " + name + " has not proven that it has " + key
+                        + "; check that quorate-api runs there, and is enabled in " + ApiSettings.FILE
+                        + ". If that node now runs a release before 1.1, delete "
+                        + ProvingNodes.DIRECTORY.resolve(ProvingNodes.hostNameOf(name)));
+            }
+        }
+    }
 
     /**
      * A secret that the node may have too.

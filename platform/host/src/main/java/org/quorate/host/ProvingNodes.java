@@ -25,7 +25,7 @@ public final class ProvingNodes {
     private ProvingNodes() {}
 
     /** Returns whether this machine's copy lists a node. A copy that cannot be read lists all. */
-    public static boolean lists(String node) {
+    static boolean lists(String node) {
         try {
             return lists(new String(Files.readAllBytes(LOCAL_COPY), UTF_8), node);
         } catch (IOException e) {
@@ -41,13 +41,5 @@ public final class ProvingNodes {
     /** Returns the name by which a node of corosync.conf knows itself, which has no domain. */
     public static String hostNameOf(String listed) {
         return IpAddress.parse(listed) == null ? HostName.withoutDomain(listed) : listed;
-    }
-
-    /** Returns the error for a listed node that has not proven itself. */
-    public static String notProven(String node, String key) {
-        return "the program that answers for " + node + " has not proven that it has " + key
-                + "; check that quorate-api runs there, and is enabled in " + ApiSettings.FILE
-                + ". If that node now runs a release before 1.1, delete "
-                + DIRECTORY.resolve(hostNameOf(node));
     }
 }

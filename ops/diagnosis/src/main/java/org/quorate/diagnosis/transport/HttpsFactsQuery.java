@@ -26,7 +26,6 @@ import org.quorate.host.ApiClient;
 import org.quorate.host.PeerClient;
 import org.quorate.host.PeerConnection;
 import org.quorate.host.PeerProof;
-import org.quorate.host.ProvingNodes;
 import org.quorate.posix.net.NameResolver;
 
 /**
@@ -63,8 +62,7 @@ final class HttpsFactsQuery {
     }
 
     NodeQueryResult ask() throws IOException {
-        PeerClient.Peer peer = new PeerClient.Peer(
-                node.name(), ManagementAddresses.withLinks(site, node), !ProvingNodes.lists(node.name()));
+        PeerClient.Peer peer = PeerClient.Peer.member(node.name(), ManagementAddresses.withLinks(site, node));
         List<Integer> ports = PeerClient.usualPorts();
         CountDownLatch arrival = new CountDownLatch(1);
         LoadQuery.accompany(arrival, deadline, () -> {

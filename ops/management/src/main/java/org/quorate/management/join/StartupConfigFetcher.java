@@ -17,7 +17,6 @@ import org.quorate.config.ClusterConfiguration;
 import org.quorate.host.Hmac;
 import org.quorate.host.PeerClient;
 import org.quorate.host.PeerProof;
-import org.quorate.host.ProvingNodes;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -248,9 +247,7 @@ public final class StartupConfigFetcher {
     private static JsonNode request(PeerClient.Peer peer, HttpsConnector.Connection connection, byte[] key, String word)
             throws IOException {
         try (connection) {
-            if (!connection.isProven() && !peer.mayBeOld()) {
-                throw new OperationException(ProvingNodes.notProven(peer.name(), "this node's authkey"));
-            }
+            peer.requireProof(connection.isProven(), "this node's authkey");
             return connection.call(
                     "POST",
                     PATH,

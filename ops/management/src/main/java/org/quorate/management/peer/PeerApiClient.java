@@ -31,13 +31,7 @@ public final class PeerApiClient {
     public JsonNode call(
             NodelistEntry node, int patienceSeconds, String method, String path, Map<String, String> parameters)
             throws IOException {
-        if (new ProvingNodeList(managedHost).lists(node.name())) {
-            return proven(node.name(), addresses(node), patienceSeconds).call(method, path, parameters);
-        }
-        LoginTickets tickets = LoginTickets.ofCluster(managedHost);
-        String ticket = tickets.issue(LoginTickets.ROOT);
-        return send(
-                node, ticket, tickets.csrfToken(ticket), patienceSeconds, peer -> peer.call(method, path, parameters));
+        return send(node, patienceSeconds, false, peer -> peer.call(method, path, parameters));
     }
 
     /** Sends a GET to the node that has this name in corosync.conf. */
@@ -52,12 +46,7 @@ public final class PeerApiClient {
 
     /** Sends a GET that the pveproxy of a node without Quorate answers too. */
     public JsonNode read(NodelistEntry node, String path, Map<String, String> parameters) throws IOException {
-        if (new ProvingNodeList(managedHost).lists(node.name())) {
-            return proven(node.name(), addresses(node), QUESTION_SECONDS).call("GET", path, parameters);
-        }
-        String ticket = LoginTickets.ofCluster(managedHost)
-                .issuePortable(LoginTickets.ROOT, managedHost.time().instant());
-        return send(node, ticket, "", QUESTION_SECONDS, peer -> peer.call("GET", path, parameters));
+        return send(node, QUESTION_SECONDS, true, peer -> peer.call("GET", path, parameters));
     }
 
     /** Sends a GET to this machine's own service, which need not belong to a cluster. */
@@ -94,8 +83,17 @@ public final class PeerApiClient {
         return addresses;
     }
 
-    private JsonNode send(NodelistEntry node, String ticket, String csrfToken, int patienceSeconds, Request request)
+    /** @param isPortable whether a node that is not listed gets a ticket that pveproxy accepts too */
+    private JsonNode send(NodelistEntry node, int patienceSeconds, boolean isPortable, Request request)
             throws IOException {
+        if (new ProvingNodeList(managedHost).lists(node.name())) {
+            return request.sendTo(proven(node.name(), addresses(node), patienceSeconds));
+        }
+        LoginTickets tickets = LoginTickets.ofCluster(managedHost);
+        String ticket = isPortable
+                ? tickets.issuePortable(LoginTickets.ROOT, managedHost.time().instant())
+                : tickets.issue(LoginTickets.ROOT);
+        String csrfToken = isPortable ? "" : tickets.csrfToken(ticket);
         IOException silence = new IOException(node.name() + " has no address");
         for (String address : addresses(node)) {
             try {

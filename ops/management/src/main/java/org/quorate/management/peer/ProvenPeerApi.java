@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import org.quorate.host.PeerClient;
 import org.quorate.host.PeerProof;
-import org.quorate.host.ProvingNodes;
 import org.quorate.management.OperationException;
 import org.quorate.management.spi.HttpsConnector;
 import org.quorate.management.spi.PeerApi;
@@ -75,8 +74,8 @@ public final class ProvenPeerApi implements PeerApi {
     public JsonNode call(String method, String path, Map<String, String> parameters) throws IOException {
         PeerClient.Key key = new PeerClient.Key(kind, () -> secret.getBytes(UTF_8));
         try (HttpsConnector.Connection connection = https.connect(peer, key, timeoutSeconds)) {
-            if (!connection.isProven() && kind == PeerProof.Kind.TICKET_KEY) {
-                throw new IOException(ProvingNodes.notProven(peer.name(), "the cluster's ticket key"));
+            if (kind == PeerProof.Kind.TICKET_KEY) {
+                peer.requireProof(connection.isProven(), "the cluster's ticket key");
             }
             if (!connection.fingerprint().equalsIgnoreCase(fingerprint)) {
                 throw new IOException("Fingerprint not verified, abort! "

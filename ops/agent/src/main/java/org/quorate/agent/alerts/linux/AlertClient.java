@@ -14,7 +14,6 @@ import org.quorate.host.ApiSettings;
 import org.quorate.host.PeerClient;
 import org.quorate.host.PeerConnection;
 import org.quorate.host.PeerProof;
-import org.quorate.host.ProvingNodes;
 import org.quorate.host.StandardPaths;
 
 /** Sends the requests of the {@link AlertProtocol} to other nodes. It is thread-safe. */
@@ -53,12 +52,10 @@ final class AlertClient {
 
     private AlertProtocol.Response send(
             String node, List<String> addresses, AlertProtocol.Request request, Duration timeout) throws IOException {
-        PeerClient.Peer peer = new PeerClient.Peer(node, addresses, !ProvingNodes.lists(node));
+        PeerClient.Peer peer = PeerClient.Peer.member(node, addresses);
         try (PeerConnection connection =
                 client.connect(peer, ports(), List.of(key), PeerClient.Deadline.after(TIMEOUT))) {
-            if (!connection.isProven() && !peer.mayBeOld()) {
-                throw new IOException(ProvingNodes.notProven(node, "the key of the current alert targets"));
-            }
+            peer.requireProof(connection.isProven(), "the key of the current alert targets");
             ApiClient.Limits limits = new ApiClient.Limits(CONNECT, timeout, AlertProtocol.MAX_BYTES);
             AlertProtocol.Response response = protocol.send(
                     request, (form, headers) -> connection.send("POST", AlertProtocol.PATH, form, headers, limits));
