@@ -92,6 +92,12 @@ class SingleReaderTest {
     }
 
     @Test
+    void theContainerRuntimes() {
+        assertOnlyIn(
+                List.of("docker|", "|docker", "podman|", "|podman", "containerd-shim", "libpod"), "ContainerRuntime");
+    }
+
+    @Test
     void theMountOfTheClusterFileSystem() {
         assertOnlyIn(
                 List.of("implements ClusterFileSystem"),

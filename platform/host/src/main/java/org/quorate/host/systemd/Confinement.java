@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,7 +47,7 @@ public record Confinement(Level level, String reason, boolean mayEludeSearch) {
 
     /** A command with which another daemon runs something. Options may stand between the program and its verb. */
     private static final Pattern DELEGATION = Pattern.compile("(?<![\\w.-])(?:(systemd-run|lxc-start)"
-            + "|(docker|podman|docker-compose|podman-compose|nerdctl|ctr|lxc|incus|machinectl|virsh|qm|pct|systemctl)"
+            + "|(systemctl|" + ContainerRuntime.any(runtime -> runtime.clients) + ")"
             + "[ \\t](?:[^\\n;&|]{0,200}?[ \\t])??(run|start|up|exec|launch|play))(?![\\w./-])");
 
     /** Those of these commands that always create a cgroup. Compose also uses the containers that already run. */
@@ -54,19 +55,21 @@ public record Confinement(Level level, String reason, boolean mayEludeSearch) {
 
     /** An assignment such as {@code DOCKER=/usr/bin/docker} or {@code DOCKER=$(which docker)}, with the variable and the command. */
     private static final Pattern CLIENT_VARIABLE =
-            Pattern.compile("\\b(\\w+)=[\"']?(?:(?:\\$\\(|`)(?:which|command -v) )?(?:[\\w/]*bin/)?"
-                    + "((?:docker|podman)(?:[- ]compose)?|systemd-run|systemctl|virsh)(?![\\w./-])");
+            Pattern.compile("\\b(\\w+)=[\"']?(?:(?:\\$\\(|`)(?:which|command -v) )?(?:[\\w/]*bin/)?" + "("
+                    + ContainerRuntime.DOCKER_LIKE + "(?:[- ]compose)?|systemd-run|systemctl|virsh)(?![\\w./-])");
 
     /** The comments and messages of a script. */
     private static final String PROSE =
             "(?m)(^|[ \\t])#.*|(^|[;&|{]|then|else)[ \\t]*(echo|printf|die|fail|error|warn\\w*|log\\w*)[ \\t][^\\n;&|]*";
 
     /** The names of the processes that wait for such work. */
-    private static final Pattern CLIENT = Pattern.compile("(systemd-run|docker|podman|docker-compose|nerdctl|ctr)\n");
+    private static final Pattern CLIENT =
+            Pattern.compile("(systemd-run|" + ContainerRuntime.any(runtime -> runtime.waitingClients) + ")\n");
 
     /** Members of these groups may use a daemon that runs as root. */
-    private static final Set<String> PRIVILEGED_GROUPS =
-            Set.of("0", "root", "sudo", "wheel", "docker", "lxd", "incus", "incus-admin", "libvirt");
+    private static final Predicate<String> PRIVILEGED_GROUP = Pattern.compile(
+                    "0|root|sudo|wheel|" + ContainerRuntime.any(runtime -> runtime.groups))
+            .asMatchPredicate();
 
     /** Assumes the worst about where delegated work runs. */
     public Confinement(Level level, String reason) {
@@ -207,7 +210,7 @@ public record Confinement(Level level, String reason, boolean mayEludeSearch) {
                 .findFirst();
         if (account.isEmpty()) {
             // This is root, or a user of a directory service, whose groups are not in the files.
-            return !unit.get("DynamicUser").equals("yes") || !Collections.disjoint(groups, PRIVILEGED_GROUPS);
+            return !unit.get("DynamicUser").equals("yes") || groups.stream().anyMatch(PRIVILEGED_GROUP);
         }
         String name = account.get()[0];
         groups.add(account.get()[3]);
@@ -217,7 +220,7 @@ public record Confinement(Level level, String reason, boolean mayEludeSearch) {
                 .map(fields -> fields[0])
                 .toList());
         return account.get()[2].equals("0")
-                || !Collections.disjoint(groups, PRIVILEGED_GROUPS)
+                || groups.stream().anyMatch(PRIVILEGED_GROUP)
                 || files.exists("/var/lib/systemd/linger/" + name)
                 || isSudoer(name, groups, files);
     }

@@ -34,7 +34,7 @@ public record StopCommand(String text) {
 
     /** Returns whether this is a stop by Compose, which also succeeds if nothing runs. */
     public boolean isCompose() {
-        return text.matches(".*(docker|podman)[- ]compose .*");
+        return text.matches(".*" + ContainerRuntime.DOCKER_LIKE + "[- ]compose .*");
     }
 
     /** Returns false if the command has not run, or if systemd has been reloaded since. */

@@ -22,7 +22,7 @@ public record UnitDefinition(UnitProperties properties) {
 
     /** Unlike {@code docker run}, these do not pass SIGTERM on to the work for which they wait. */
     private static final Pattern NON_FORWARDING_CLIENT =
-            Pattern.compile("\\b(systemd-run|(docker|podman|compose) exec) ");
+            Pattern.compile("\\b(systemd-run|(compose|" + ContainerRuntime.DOCKER_LIKE + ") exec) ");
 
     private static final Pattern COMMAND = Pattern.compile("\\{ path=(.*?) ; argv\\[]=(.*) ; flags=([^;]*);.*");
 

@@ -16,6 +16,7 @@ import org.quorate.host.KernelFiles;
 import org.quorate.host.ManageableUnit;
 import org.quorate.host.ProcStat;
 import org.quorate.host.systemd.CgroupHierarchy;
+import org.quorate.host.systemd.ContainerRuntime;
 import org.quorate.host.systemd.Systemctl;
 import org.quorate.host.systemd.UnitProperties;
 
@@ -35,12 +36,13 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
     private static final Pattern SYSTEM_UNIT = Pattern.compile(
             "init\\.scope|.*\\.(mount|socket|swap)|(systemd-(?!nspawn)|quorate-|(serial-|container-)?getty@|user-runtime-dir@).*");
 
-    /** A runtime that creates no cgroups, as on a machine that is itself a container, leaves its work in those of these daemons. */
-    private static final Pattern RUNTIME_UNIT = Pattern.compile("(containerd|docker|libvirtd|virtqemud)\\.service");
+    /** These hold one cgroup for each unit or container. */
+    private static final Pattern PARENT =
+            Pattern.compile(".*\\.slice|user@.*|" + ContainerRuntime.any(runtime -> runtime.parentCgroups));
 
-    /** Matches the beginning of the name of a process that exists once for each container or guest. */
-    private static final Pattern RUNTIME_WORK = Pattern.compile("containerd-shim|qemu-system-|kvm$");
-
+    private static final Pattern RUNTIME_UNIT =
+            Pattern.compile(ContainerRuntime.any(runtime -> runtime.daemons) + "\\.service");
+    private static final Pattern RUNTIME_WORK = Pattern.compile(ContainerRuntime.any(runtime -> runtime.workers));
     private static final Pattern SESSION = Pattern.compile("session-(\\w+)\\.scope");
 
     /** The monotonic clock is behind that of processes after a suspend, which only makes more of them suspect. */
@@ -81,8 +83,7 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
             if (guarded.contains(group.directory()) || !group.isPopulated() || hasKnownOrigin(name)) {
                 continue;
             }
-            // These hold one cgroup for each unit or container.
-            if (name.matches(".*\\.slice|user@.*|docker|libpod_parent|machine|lxc|lxc\\.monitor")) {
+            if (PARENT.matcher(name).matches()) {
                 collect(group.directory(), sinceTicks, young);
             } else if (RUNTIME_UNIT.matcher(name).matches()
                     ? hasYoungWork(group, sinceTicks)

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.quorate.host.systemd.ContainerRuntime;
 import org.quorate.host.systemd.StopCommand;
 
 /**
@@ -21,8 +22,9 @@ record DelegatedStop(List<String> assignments, boolean isDetached) {
 
     private static final List<Idiom> IDIOMS = List.of(
             Idiom.of(
-                    "(docker|podman)( container)? (stop|kill|rm)( (-t|--time|--timeout)[ =]\\d+| -[fv]+| --force)*",
-                    "(docker|podman)\\s+(container\\s+)?run\\s.*--name",
+                    ContainerRuntime.DOCKER_LIKE
+                            + "( container)? (stop|kill|rm)( (-t|--time|--timeout)[ =]\\d+| -[fv]+| --force)*",
+                    ContainerRuntime.DOCKER_LIKE + "\\s+(container\\s+)?run\\s.*--name",
                     "state=$(\"$1\" ps --all --filter \"name=^/?$0$\" --format {{.State}})"
                             + " && case $state in \"\"|[Ee]xited*|[Rr]emoving) ;; *) false;; esac"),
             // This status means that the unit is not loaded.
