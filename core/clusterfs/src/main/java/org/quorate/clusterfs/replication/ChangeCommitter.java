@@ -32,6 +32,9 @@ import org.quorate.clusterfs.tree.StoreException;
  * the result if an exchange then replaced its node's tree.
  */
 final class ChangeCommitter {
+    /** For how many ticks every change is confirmed at once, after one was committed without a late member. */
+    private static final int CONFIRMING_TICKS = 30;
+
     private final ReplicationStateMachine machine;
     private final TreeReplication files;
     private final CommitLog log;
@@ -58,6 +61,12 @@ final class ChangeCommitter {
 
     /** Whether a member is late, so that the others confirm what they have, and commit without it. */
     private boolean isConfirming;
+
+    /**
+     * For how many more ticks this member confirms although nobody is late. B is short of memory, and catches up between its stalls. If A
+     * and C stopped confirming each time, their next change would wait for B again until their next ticks.
+     */
+    private int confirmingTicks;
 
     private boolean hasDiverged;
 
@@ -97,6 +106,7 @@ final class ChangeCommitter {
         isOpen = false;
         isAckUnderWay = false;
         isConfirming = false;
+        confirmingTicks = 0;
         hasDiverged = false;
         Set<Long> pending = new HashSet<>();
         for (long position = log.applied() + 1; position <= log.end(); position++) {
@@ -142,8 +152,13 @@ final class ChangeCommitter {
                 diverged(shared.senders().getFirst());
             }
         }
-        isConfirming &= acks.receivedByAll() <= agreed;
+        long agreedBefore = agreed;
         agreed = acks.committed(agreed);
+        // Confirmations can outrun a healthy member, so extending a running period could make it endless.
+        if (confirmingTicks == 0 && agreed > Math.max(agreedBefore, acks.receivedByAll())) {
+            confirmingTicks = CONFIRMING_TICKS;
+        }
+        isConfirming = confirmingTicks > 0 || (isConfirming && acks.receivedByAll() <= agreedBefore);
         advance();
     }
 
@@ -294,6 +309,7 @@ final class ChangeCommitter {
      */
     void tick() throws StoreException {
         endAtTick = log.end();
+        confirmingTicks = Math.max(0, confirmingTicks - 1);
         if (agreed < log.end()) {
             isConfirming = true;
             advance();

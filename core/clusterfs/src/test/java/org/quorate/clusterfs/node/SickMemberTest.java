@@ -23,6 +23,53 @@ class SickMemberTest extends SteppedGroupTestBase {
     }
 
     @Test
+    void aMemberThatCatchesUpBetweenItsStallsDelaysOnlyTheFirstChange() {
+        stallOnceAndCatchUp(b);
+        for (String name : List.of("second", "third")) {
+            results.clear();
+            b.stop();
+            write(a, name);
+            assertThat(results).containsExactly(Result.OK);
+            b.resume();
+            write(a, name + "-in-step");
+            group.pass(10);
+        }
+        assertThat(files(a, b, c)).contains("second", "third");
+    }
+
+    @Test
+    void aMemberThatWasLateDoesNotLetAMinorityCommit() {
+        stallOnceAndCatchUp(b);
+        b.stop();
+        c.stop();
+        write(a, "new");
+        group.pass(5);
+        assertThat(results).isEmpty();
+    }
+
+    @Test
+    void theSecondRoundEndsHalfAMinuteAfterAMemberWasLate() {
+        stallOnceAndCatchUp(b);
+        group.pass(30);
+        write(a, "calm");
+        results.clear();
+        b.stop();
+        write(a, "new");
+        assertThat(results).isEmpty();
+    }
+
+    private void stallOnceAndCatchUp(SteppedFakeGroup.Member late) {
+        late.stop();
+        write(a, "late");
+        assertThat(results).isEmpty();
+        group.pass(1);
+        late.resume();
+        write(a, "in-step");
+        assertThat(results).containsExactly(Result.OK, Result.OK);
+        results.clear();
+    }
+
+    @Test
     void aMemberThatHoldsUpAChangeIsProbedAndAnswers() {
         form(true, a, b);
         b.stop();
