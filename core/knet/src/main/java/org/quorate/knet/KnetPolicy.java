@@ -30,4 +30,9 @@ public interface KnetPolicy {
     default boolean reassemblesLateMessages() {
         return true;
     }
+
+    /** Returns whether a ping makes the duplicate window forget the numbers that its sender has not used yet. */
+    default boolean rewindsDuplicateWindow() {
+        return true;
+    }
 }

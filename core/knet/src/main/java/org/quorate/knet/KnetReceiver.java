@@ -51,6 +51,7 @@ final class KnetReceiver {
     private final FailureDetector detector;
     private final boolean reassemblesLateMessages;
     private final boolean ignoresPongsForPredecessor;
+    private final boolean rewindsWindow;
     private final LinkSelector selection;
     private final ControlPacketSender control;
     private final MembershipLeases leases;
@@ -90,6 +91,7 @@ final class KnetReceiver {
         this.detector = linkProber.detector();
         this.reassemblesLateMessages = policy.reassemblesLateMessages();
         this.ignoresPongsForPredecessor = policy.ignoresPongsForPredecessor();
+        this.rewindsWindow = policy.rewindsDuplicateWindow();
         this.selection = selection;
         this.control = control;
         this.leases = leases;
@@ -218,6 +220,7 @@ final class KnetReceiver {
         PeerReceiveState sender = link.host.sender;
         if (ping.isTimed()) {
             sender.onTimedPing(ping.seq());
+            rewindIfBehind(link, ping.seq());
         } else {
             sender.onUntimedPing(ping.seq());
         }
@@ -225,6 +228,25 @@ final class KnetReceiver {
         // corosync nodes would meet this node before each other, which delays the ring.
         leases.answer(link, ping, packet, offset);
         linkProber.onPing(link);
+    }
+
+    /**
+     * Corrects the duplicate window by the number of the host's last message (spec 10 §6.4). A restarts and counts from 1 again, while
+     * somebody replays the packets of its previous process. B marks their numbers as delivered, and would drop the joins of A until A has
+     * counted past them. Only numbers from the same link are compared, because the duplicates on a slower link must still be dropped.
+     */
+    private void rewindIfBehind(Link link, int announcedSeq) {
+        if (announcedSeq == 0 || !rewindsWindow) {
+            return;
+        }
+        if (isLater(link.newestSeq, announcedSeq)) {
+            link.host.sender.rewind(announcedSeq);
+        }
+        link.newestSeq = announcedSeq;
+    }
+
+    private static boolean isLater(int seq, int other) {
+        return (short) (seq - other) > 0;
     }
 
     private void onPong(Link link, byte[] packet, int offset, int length) {
@@ -271,6 +293,9 @@ final class KnetReceiver {
         if (!host.reachable && !admitEarly(link) && !isExitNotice) {
             debug("rx: Source host %d not reachable yet. Discarding packet.", host.id);
             return;
+        }
+        if (isLater(data.seq(), link.newestSeq)) {
+            link.newestSeq = data.seq();
         }
         PeerReceiveState sender = host.sender;
         if (!reassemblesLateMessages) {

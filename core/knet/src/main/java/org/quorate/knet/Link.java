@@ -41,6 +41,10 @@ public final class Link {
     int receivedPongs;
     boolean pongSeen;
     long lastPongNanos;
+
+    /** The sequence number in the peer's last timed ping on this link, or that of a later message which has arrived on it since. */
+    int newestSeq;
+
     boolean pingSent;
     long lastPingNanos;
     /** The size of the last ping on the wire, in bytes, or 0 before the first. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import org.quorate.config.CryptoParameters;
 import org.quorate.config.KnetParameters;
 import org.quorate.config.LinkMode;
 import org.quorate.knet.VirtualNetwork.Node;
+import org.quorate.knet.packet.DataPacket;
 import org.quorate.knet.packet.PacketHeader;
 import org.quorate.knet.packet.PingPacket;
 
@@ -266,6 +268,43 @@ final class LinksTest {
         byte[] first = restarted.send(0, 100, 77);
         network.runMillis(1);
         assertThat(a.messages).hasSize(6).last().isEqualTo(first);
+    }
+
+    @Test
+    void aPingRevokesTheNumbersOfReplayedMessages() {
+        List<Node> pair = pair(clear(1));
+        network.runMillis(3_000);
+        pair.get(1).send(0, 100, 1);
+        network.runMillis(1_000);
+        IntStream.rangeClosed(2, 50).forEach(seq -> deliverMessageOfNode2(pair.get(0), 0, seq));
+        network.runMillis(1_000);
+        pair.get(0).messages.clear();
+
+        deliverMessageOfNode2(pair.get(0), 0, 1);
+        byte[] next = pair.get(1).send(0, 100, 2);
+        network.runMillis(1);
+        assertThat(pair.get(0).messages).containsExactly(next);
+    }
+
+    @Test
+    void aLatePingOnASlowerLinkLetsNoDuplicateThrough() {
+        Node a = pair(VirtualNetwork.parameters(LinkMode.ACTIVE, CryptoParameters.NONE, 1, 1))
+                .get(0);
+        network.runMillis(3_000);
+        byte[] ping = new byte[PingPacket.BYTES];
+        for (int link = 0; link < 2; link++) {
+            deliverMessageOfNode2(a, link, 1);
+            PingPacket.encode(ping, 0, 2, link, network.nowNanos, 1, true);
+            a.knet.onDatagram(link, VirtualNetwork.address(2, link), 5405 + link, ping, 0, ping.length);
+            deliverMessageOfNode2(a, link, 2);
+        }
+        assertThat(a.messages).hasSize(2);
+    }
+
+    private static void deliverMessageOfNode2(Node receiver, int link, int seq) {
+        byte[] packet = new byte[DataPacket.HEADER_BYTES + 100];
+        DataPacket.encode(packet, 0, 2, seq, 0, true, 1, 0, 0);
+        receiver.knet.onDatagram(link, VirtualNetwork.address(2, link), 5405 + link, packet, 0, packet.length);
     }
 
     @ParameterizedTest

@@ -37,11 +37,7 @@ final class DuplicateWindow {
         if (age <= SEQ_MASK - SIZE) {
             clearSlots();
         } else {
-            int steps = (seq - newest) & SEQ_MASK;
-            for (int slot = newest + 1; steps > 0; slot++, steps--) {
-                delivered[slot & MASK] = false;
-                reassemblyBegun[slot & MASK] = false;
-            }
+            clearSlotsAfter(newest, (seq - newest) & SEQ_MASK);
         }
         newest = seq;
         return false;
@@ -64,6 +60,22 @@ final class DuplicateWindow {
     void restart(int seq) {
         clearSlots();
         newest = seq;
+    }
+
+    /** Moves the window back to {@code seq}, if that lies in it, and forgets the later numbers. */
+    void rewind(int seq) {
+        int age = (newest - seq) & SEQ_MASK;
+        if (newest != 0 && age < SIZE) {
+            clearSlotsAfter(seq, age);
+            newest = seq;
+        }
+    }
+
+    private void clearSlotsAfter(int seq, int count) {
+        for (int slot = seq + 1; slot <= seq + count; slot++) {
+            delivered[slot & MASK] = false;
+            reassemblyBegun[slot & MASK] = false;
+        }
     }
 
     private void clearSlots() {

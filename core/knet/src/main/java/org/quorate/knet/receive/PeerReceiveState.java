@@ -77,6 +77,11 @@ public final class PeerReceiveState {
         window.isDuplicate(seq);
     }
 
+    /** Forgets the messages with later numbers than this one, because the host has not sent them. */
+    public void rewind(int seq) {
+        window.rewind(seq);
+    }
+
     /** Forgets all messages, because the host is unreachable or has restarted. */
     public void clear() {
         window.restart(0);

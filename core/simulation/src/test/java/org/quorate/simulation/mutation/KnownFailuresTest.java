@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.simulation.RandomTestSeeds;
 
 /**
  * Tests the bugs that have broken clusters before. Each scenario violates the named invariant on a variant of the core
@@ -42,6 +44,21 @@ class KnownFailuresTest {
         String source =
                 Files.readString(Path.of("../..").resolve(failure.broken().source()));
         assertThat(failure.broken().applyTo(source)).isNotEqualTo(source);
+    }
+
+    static LongStream newSeeds() {
+        return RandomTestSeeds.of(Integer.getInteger("quorate.seeds", 4));
+    }
+
+    /** The seed in the file is one with which the injected bug does harm. The real core must pass with every seed. */
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("newSeeds")
+    void replayedPacketsKeepNoNodeOutOfTheRing(long seed) {
+        System.out.println("replayed packets: -Dquorate.seed=" + seed);
+        Mutation replay = Mutation.read(FAILURES.resolve("replayed-packets.txt"));
+        String script = replay.scripts().getFirst().replaceFirst("(?m)^seed \\d+$", "seed " + seed);
+
+        assertThat(new MutantScript().apply(script)).as("seed %d", seed).isEmpty();
     }
 
     @ParameterizedTest(name = "{0}")

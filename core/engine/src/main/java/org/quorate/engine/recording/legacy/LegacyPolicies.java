@@ -21,12 +21,21 @@ public final class LegacyPolicies {
             case 2 -> Optional.of(new TimeoutsOnly());
             case 3 -> Optional.of(new EvictsOnSuspicion());
             case 9 -> Optional.of(new MulticastsAcks());
+            case 12 -> Optional.of(new KeepsReplayedNumbers());
             default -> Optional.empty();
         };
     }
 
+    /** The release 1.0.0. */
+    private static class KeepsReplayedNumbers implements NodePolicy {
+        @Override
+        public boolean rewindsDuplicateWindow() {
+            return false;
+        }
+    }
+
     /** The release 5ef074ef. */
-    private static class MulticastsAcks implements NodePolicy {
+    private static class MulticastsAcks extends KeepsReplayedNumbers {
         @Override
         public boolean carriesAcks() {
             return false;
