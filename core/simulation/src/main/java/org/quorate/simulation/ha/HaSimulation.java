@@ -12,6 +12,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.ha.HaPolicy;
+import org.quorate.ha.lrm.LrmDaemon;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.ResourceDriver;
+import org.quorate.ha.spi.Workers;
 import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.device.QdeviceSimulation;
@@ -34,6 +38,13 @@ public final class HaSimulation {
         /** Sets the expected votes on a node, as a part of one of the operator's commands. */
         void setExpectedVotes(int nodeId, int votes);
     }
+
+    /** Creates the LRM of a process. A test replaces it in order to observe the LRM's calls. */
+    interface LrmFactory {
+        LrmDaemon create(HaEnvironment env, ResourceDriver driver, Workers workers);
+    }
+
+    LrmFactory lrmFactory = LrmDaemon::of;
 
     private final HaSetup setup;
     private final FileSystemSimulation files;

@@ -55,7 +55,7 @@ final class SimulatedHaProcess {
 
     private void runLrm() {
         SimulatedMount mount = mount("lrm");
-        LrmDaemon lrm = LrmDaemon.of(
+        LrmDaemon lrm = all.lrmFactory.create(
                 environment("lrm", mount, machine::setGuarded), new ModelDriver(all, machine, mount, workers), workers);
         loop(
                 lrm::round,

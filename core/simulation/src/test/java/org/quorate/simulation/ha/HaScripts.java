@@ -79,7 +79,7 @@ final class HaScripts {
     }
 
     /** On a virtual thread, control passes to a daemon without the kernel's scheduler, which is slow under load. */
-    private static <T> T onVirtualThread(Supplier<T> work) {
+    static <T> T onVirtualThread(Supplier<T> work) {
         try {
             return CompletableFuture.supplyAsync(work, Thread::startVirtualThread)
                     .join();
