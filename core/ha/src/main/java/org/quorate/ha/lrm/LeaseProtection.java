@@ -149,8 +149,10 @@ final class LeaseProtection {
             report("The LRM of " + env.node() + " has ended its lease.");
             return true;
         } catch (HaException failure) {
-            if (!lease.isContained() && abandon()) {
-                return true;
+            if (!lease.isContained()) {
+                if (abandon()) {
+                    return true;
+                }
             }
             env.log().warn("the lease goes on until the master can know that it has ended - " + failure.getMessage());
             return false;

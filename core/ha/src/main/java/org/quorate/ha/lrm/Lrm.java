@@ -1,5 +1,10 @@
 package org.quorate.ha.lrm;
 
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.quorate.base.BrokenInvariantException;
 import org.quorate.ha.HaException;
@@ -7,6 +12,9 @@ import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.fencing.RoundScheduler;
 import org.quorate.ha.fencing.StatusReader;
+import org.quorate.ha.lrm.Decision.Step;
+import org.quorate.ha.lrm.Decision.Verdict;
+import org.quorate.ha.lrm.Observation.Fact;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
@@ -24,7 +32,8 @@ import org.quorate.ha.status.ServiceState;
 
 /**
  * The local resource manager, which starts, stops and moves the services of one node while a lease or a lock protects them (spec 75 §7).
- * All methods must be called on one thread.
+ * {@link StateDecision} and {@link ExitDecision} choose the steps of a round, and {@link #act} takes them. All methods must be called on one
+ * thread.
  */
 public final class Lrm implements LrmDaemon {
     static final int MAX_IDLE_ROUNDS = 60;
@@ -59,6 +68,7 @@ public final class Lrm implements LrmDaemon {
     private Exit exit = new Exit.Running();
     private int idleRounds;
     private boolean needed = true;
+    private boolean hasCurrentFiles;
 
     public Lrm(HaEnvironment env, ResourceDriver driver, Workers workers) {
         this.env = env;
@@ -143,7 +153,8 @@ public final class Lrm implements LrmDaemon {
     private void drain(ExitPlan plan, boolean isRestart) {
         advance(new Exit.Draining(plan, isRestart, env.clock().monotonicMillis()));
         if (plan.stopsServices()) {
-            if (lease.isContained() && !protection.abandon()) {
+            // A paused service cannot be stopped, and would continue if the lease came back during the shutdown.
+            if (!killPausedServices()) {
                 log.warn("the guard has not killed the paused services yet");
             }
             queue.forgetFailedStops();
@@ -153,6 +164,14 @@ public final class Lrm implements LrmDaemon {
         if (!write()) {
             log.error("unable to update lrm status file - not quorate?");
         }
+    }
+
+    /** Returns whether the guard holds no paused service afterwards. */
+    private boolean killPausedServices() {
+        if (!lease.isContained()) {
+            return true;
+        }
+        return act(Step.ABANDON);
     }
 
     private void queueStops() {
@@ -220,6 +239,7 @@ public final class Lrm implements LrmDaemon {
             return endedIf(isDraining());
         }
         boolean current = read();
+        hasCurrentFiles = refreshed && current;
         instructions.noteHandled(reading.status());
         blockForeignServices(refreshed, current);
         if (!isDraining() && current && clusterShutdown.begins()) {
@@ -227,20 +247,95 @@ public final class Lrm implements LrmDaemon {
         }
         changeState();
         boolean isDrained = !reading.isBinding()
-                ? workWithoutStatus()
+                ? ends(ExitDecision::withoutStatus)
                 : switch (state) {
-                    case WAIT_FOR_AGENT_LOCK -> workWaiting(refreshed && current);
+                    case WAIT_FOR_AGENT_LOCK -> workWaiting();
                     case ACTIVE -> workActive(refreshed);
                     case MAINTENANCE -> workInMaintenance();
-                    case LOST_AGENT_LOCK -> workWithoutLock();
+                    case LOST_AGENT_LOCK -> ends(ExitDecision::next);
                 };
         if (!clusterShutdown.isUnderWay()) {
             return endedIf(isDrained);
         }
-        // A stop that takes too long must not end in a reset, after which the node would stay on.
-        boolean isReady =
-                isDrained || (clusterShutdown.isNearlyOverdue() && protection.release()) || clusterShutdown.isOverdue();
-        return isReady ? new Exit.AwaitingPeers() : exit;
+        return isDrained || ends(ExitDecision::lateInClusterShutdown) ? new Exit.AwaitingPeers() : exit;
+    }
+
+    private boolean ends(Function<Observation, Decision> table) {
+        return follow(table) == Verdict.END;
+    }
+
+    /** Takes the steps that the table chooses, and returns its last decision. Each step can change the facts, so they are read again. */
+    private Decision follow(Function<Observation, Decision> table) {
+        Map<Step, Boolean> results = new EnumMap<>(Step.class);
+        Decision next = Step.START;
+        while (next instanceof Step step) {
+            results.put(step, act(step));
+            Set<Fact> facts = EnumSet.allOf(Fact.class);
+            facts.removeIf(fact -> !holds(fact));
+            next = table.apply(new Observation(state, mode, facts, step, results));
+        }
+        return next;
+    }
+
+    private boolean holds(Fact fact) {
+        return switch (fact) {
+            case DRAINING -> isDraining();
+            case STOPS_SERVICES -> stopsServices();
+            case FAILED_STOP -> queue.hasFailedStop();
+            case RUNNING_JOBS -> !queue.busyServices().isEmpty();
+            case ASSIGNED_SERVICES -> !status.servicesOn(node).isEmpty();
+            case ACTIVE_SERVICES -> activeServices() > 0;
+            case NOTHING_TO_MOVE -> hasNothingToMove();
+            case DISARMING -> status.disarm != null;
+            case FENCE_REQUESTED -> reading.isBinding() && status.requestsFencingOf(node);
+            case CURRENT_FILES -> hasCurrentFiles;
+            case LEASE -> lease.protectsServices();
+            case LEASE_ONLY -> protection.isLeaseOnly();
+            case LEASE_NEEDS_LRM -> lease.needsExtension() || (!reading.isBinding() && lease.isRunning());
+            case GUARD_ANSWERS -> leases.guard().isPresent();
+        };
+    }
+
+    /** Takes a step, and returns whether it has succeeded. */
+    private boolean act(Step step) {
+        return switch (step) {
+            case START -> true;
+            case RENEW -> protection.renew();
+            case RELEASE -> protection.release();
+            case ABANDON -> protection.abandon();
+            case RUN_QUEUE, DRAIN_QUEUE -> runQueue();
+            case RUN_ORDERS -> runAfter(this::fillQueue);
+            case RUN_STOPS -> runAfter(this::queueStops);
+            case RUN_WITHOUT_STATUS -> runWithoutStatus();
+            case WRITE_STATUS -> write();
+            case CHECK_QUORUM -> env.view().isQuorate();
+            case COUNT_IDLE_ROUND -> countIdleRound();
+            case CHECK_EXIT_OVERDUE ->
+                exit instanceof Exit.Draining draining && isOverdue(Math.max(draining.sinceMillis(), stateSinceMillis));
+            case CHECK_LOCK_OVERDUE -> givesUp();
+            case CHECK_SHUTDOWN_NEARLY_OVERDUE -> clusterShutdown.isNearlyOverdue();
+            case CHECK_SHUTDOWN_OVERDUE -> clusterShutdown.isOverdue();
+            case RESET_IDLE_ROUNDS -> always(() -> idleRounds = 0);
+            case REPORT_FENCE_REQUEST -> always(this::reportFenceRequest);
+            case REPORT_DISARMING ->
+                always(() ->
+                        log.info("HA disarm requested" + (state == LrmState.MAINTENANCE ? " during maintenance" : "")
+                                + ", releasing agent lock and watchdog"));
+            case REPORT_BLOCKED_EXIT ->
+                always(() -> log.error("got shutdown request in state 'lost_agent_lock' - detected " + activeServices()
+                        + " running services"));
+        };
+    }
+
+    /** Runs an action that cannot fail. */
+    private static boolean always(Runnable action) {
+        action.run();
+        return true;
+    }
+
+    private boolean runAfter(Runnable filling) {
+        filling.run();
+        return runQueue();
     }
 
     /**
@@ -264,7 +359,7 @@ public final class Lrm implements LrmDaemon {
     }
 
     private Exit collectLastJobs() {
-        if (lease.needsExtension() && !protection.renew()) {
+        if (lease.needsExtension() && !act(Step.RENEW)) {
             log.warn("unable to extend the lease while the last jobs end");
         }
         boolean isDone;
@@ -284,7 +379,7 @@ public final class Lrm implements LrmDaemon {
         if (!clusterShutdown.isOverdue() && !clusterShutdown.areOthersDone()) {
             return exit;
         }
-        if (!protection.abandon()) {
+        if (!act(Step.ABANDON)) {
             log.warn("some services have not stopped");
         }
         return endedIf(clusterShutdown.powerOff());
@@ -379,8 +474,10 @@ public final class Lrm implements LrmDaemon {
                 needed = services.blockForeignServices(status);
                 gate.update(status);
                 // Old files have old fencing tokens too, and they stay old if they win the next merge.
-                if (gate.isLeftWithOldFiles() && lease.isContained() && protection.abandon()) {
-                    log.notice("no paused service continues, because another node may have run it meanwhile");
+                if (gate.isLeftWithOldFiles() && lease.isContained()) {
+                    if (killPausedServices()) {
+                        log.notice("no paused service continues, because another node may have run it meanwhile");
+                    }
                 }
             }
         } catch (HaException failure) {
@@ -438,101 +535,53 @@ public final class Lrm implements LrmDaemon {
     }
 
     private void changeState() {
-        boolean fenceRequested = reading.isBinding() && status.requestsFencingOf(node);
-        switch (state) {
-            case WAIT_FOR_AGENT_LOCK, LOST_AGENT_LOCK -> {
-                boolean wanted = state == LrmState.LOST_AGENT_LOCK
-                        || (mode != LrmMode.DISARM && activeServices() > 0)
-                        || lease.needsExtension()
-                        || (!reading.isBinding() && lease.isRunning());
-                if (wanted && !fenceRequested && env.view().isQuorate() && protection.renew()) {
-                    enter(LrmState.ACTIVE);
-                    // The master may first have to read old results before it asks for the services to be checked.
-                    scheduler.shortenRounds();
-                }
-            }
-            case ACTIVE, MAINTENANCE -> {
-                if (fenceRequested) {
-                    log.error("node needs to be fenced"
-                            + (state == LrmState.MAINTENANCE ? " during maintenance mode" : "")
-                            + " - releasing agent_lock");
-                    env.event(
-                            HaEvent.Kind.AGENT_LOCK_LOST,
-                            "",
-                            node,
-                            protection.isLeaseOnly()
-                                    ? "The LRM starts nothing: the master has asked to fence the node."
-                                    : "The LRM no longer updates its watchdog: the master has asked to fence the node.");
-                    enter(LrmState.LOST_AGENT_LOCK);
-                } else if (state == LrmState.ACTIVE) {
-                    changeFromActive();
-                } else {
-                    changeFromMaintenance();
-                }
+        if (follow(StateDecision::next) instanceof Decision.Enter(LrmState next)) {
+            boolean regainsLock = next == LrmState.ACTIVE && state != LrmState.MAINTENANCE;
+            log.info("status change " + state.word() + " => " + next.word());
+            state = next;
+            stateSinceMillis = env.clock().monotonicMillis();
+            if (regainsLock) {
+                // The master may first have to read old results before it asks for the services to be checked.
+                scheduler.shortenRounds();
             }
         }
     }
 
-    private void changeFromActive() {
-        if (!protection.renew()) {
-            enter(LrmState.LOST_AGENT_LOCK);
-        } else if (mode == LrmMode.MAINTENANCE) {
-            enter(LrmState.MAINTENANCE);
-        } else if (mode == LrmMode.DISARM) {
-            if (runQueue()) {
-                goIdle("HA disarm requested, releasing agent lock and watchdog");
-            }
-        } else if (status.servicesOn(node).isEmpty() && runQueue()) {
-            if (++idleRounds > MAX_IDLE_ROUNDS) {
-                goIdle("node had no service configured for " + MAX_IDLE_ROUNDS + " rounds, going idle.");
-                idleRounds = 0;
-            }
-        } else {
-            idleRounds = 0;
+    private void reportFenceRequest() {
+        log.error("node needs to be fenced" + (state == LrmState.MAINTENANCE ? " during maintenance mode" : "")
+                + " - releasing agent_lock");
+        env.event(
+                HaEvent.Kind.AGENT_LOCK_LOST,
+                "",
+                node,
+                protection.isLeaseOnly()
+                        ? "The LRM starts nothing: the master has asked to fence the node."
+                        : "The LRM no longer updates its watchdog: the master has asked to fence the node.");
+    }
+
+    private boolean countIdleRound() {
+        if (++idleRounds <= MAX_IDLE_ROUNDS) {
+            return false;
         }
+        log.info("node had no service configured for " + MAX_IDLE_ROUNDS + " rounds, going idle.");
+        idleRounds = 0;
+        return true;
     }
 
-    private void changeFromMaintenance() {
-        boolean disarms = mode == LrmMode.DISARM || status.disarm != null;
-        if (disarms && activeServices() == 0 && runQueue()) {
-            goIdle("HA disarm requested during maintenance, releasing agent lock and watchdog");
-        } else if (activeServices() > 0 || !runQueue()) {
-            if (!protection.renew()) {
-                enter(LrmState.LOST_AGENT_LOCK);
-            } else if (mode != LrmMode.MAINTENANCE) {
-                // Only an active LRM stops its services for a shutdown.
-                enter(LrmState.ACTIVE);
-            }
-        } else if (mode != LrmMode.MAINTENANCE) {
-            enter(protection.renew() ? LrmState.ACTIVE : LrmState.LOST_AGENT_LOCK);
+    private boolean isOverdue(long sinceMillis) {
+        return env.clock().monotonicMillis() - sinceMillis > RESTART_PATIENCE_MILLIS;
+    }
+
+    private boolean givesUp() {
+        boolean givesUp = isOverdue(stateSinceMillis);
+        if (givesUp) {
+            log.error("lost agent lock and restart request for over 90 seconds - giving up!");
         }
+        return givesUp;
     }
 
-    private void goIdle(String message) {
-        log.info(message);
-        if (protection.release()) {
-            enter(LrmState.WAIT_FOR_AGENT_LOCK);
-        } else if (state == LrmState.MAINTENANCE && !protection.renew()) {
-            enter(LrmState.LOST_AGENT_LOCK);
-        }
-    }
-
-    /** Like the methods of the other states, this returns whether an LRM that is to end has dealt with its services. */
-    private boolean workWaiting(boolean hasStatus) {
-        // A service that went from the error state to disabled may still run.
-        queue.fill(status, entry -> entry.state == ServiceState.STOPPED && entry.runState == RunState.LRM);
-        boolean keepsLease =
-                lease.protectsServices() && !stopsServices() && mode != LrmMode.DISARM && activeServices() > 0;
-        // Stops need no lock, and a failed renewal may have left the watchdog open.
-        boolean done = runQueue() && !keepsLease && protection.release();
-        write();
-        // Without the files there is nobody to tell, and the last report covers whatever still runs.
-        return isDraining()
-                && (done || (!hasStatus && queue.busyServices().isEmpty() && protection.abandon()) || mustLeaveLease());
-    }
-
-    /** Leaves the services as they are, except for a shutdown, and tells a master that rebuilds its status what runs here. */
-    private boolean workWithoutStatus() {
+    /** Returns whether no job is left. */
+    private boolean runWithoutStatus() {
         boolean isDone = false;
         try {
             if (stopsServices() && queue.isEmpty()) {
@@ -540,27 +589,25 @@ public final class Lrm implements LrmDaemon {
             }
             isDone = queue.run(
                     status, job -> stopsServices() && job.uid().isEmpty() && !lease.isContained(), () -> true);
-            // The tokens of paused services cannot be checked any more.
-            if (!reading.isOutdated() && (!lease.isContained() || protection.abandon())) {
-                services.takeInventory(reading.status().version.term());
+            if (!reading.isOutdated()) {
+                // The master rebuilds its status, so the tokens of paused services cannot be checked any more. It could
+                // give
+                // such a service to another node, so they are killed before this node reports what it runs.
+                if (killPausedServices()) {
+                    services.takeInventory(reading.status().version.term());
+                }
             }
         } catch (HaException failure) {
             log.error("unable to check the managed services - " + failure.getMessage());
         }
-        write();
-        return isDraining() && isDone && (protection.abandon() || queue.hasFailedStop() || mustLeaveLease());
+        return isDone;
     }
 
-    /**
-     * Without quorum a lease cannot be ended. The manager may exit all the same, because the guard keeps the promise. No watchdog would
-     * end a shutdown that waits for quorum.
-     */
-    private boolean mustLeaveLease() {
-        return exit instanceof Exit.Draining draining
-                && protection.isLeaseOnly()
-                && queue.busyServices().isEmpty()
-                && env.clock().monotonicMillis() - Math.max(draining.sinceMillis(), stateSinceMillis)
-                        > RESTART_PATIENCE_MILLIS;
+    /** Like the methods of the other states, this returns whether an LRM that is to end has dealt with its services. */
+    private boolean workWaiting() {
+        // A service that went from the error state to disabled may still run, and its stop needs no lock.
+        queue.fill(status, entry -> entry.state == ServiceState.STOPPED && entry.runState == RunState.LRM);
+        return ends(ExitDecision::next);
     }
 
     private boolean workActive(boolean refreshed) {
@@ -569,12 +616,12 @@ public final class Lrm implements LrmDaemon {
             if (read()) {
                 // An LRM that has just regained its lock is active for a round, although its services are to move.
                 if (isDraining() && mode != LrmMode.MAINTENANCE) {
-                    isDrained = finishForExit();
+                    queueLastJobs();
+                    isDrained = ends(ExitDecision::next);
                 } else if (!refreshed) {
                     log.notice("temporary inconsistent cluster state (cfs restart?), skip round");
                 } else {
-                    fillQueue();
-                    runQueue();
+                    act(Step.RUN_ORDERS);
                 }
             }
         } catch (HaException failure) {
@@ -584,7 +631,7 @@ public final class Lrm implements LrmDaemon {
         return isDrained;
     }
 
-    private boolean finishForExit() {
+    private void queueLastJobs() {
         if (mode == LrmMode.RESTART) {
             // A moving service never gets the state freeze, so the LRM would wait forever unless it finished the move.
             status.servicesOn(node).forEach((sid, entry) -> {
@@ -597,14 +644,6 @@ public final class Lrm implements LrmDaemon {
             // A guest may have migrated here since the stops were queued.
             queueStops();
         }
-        if (!runQueue()) {
-            return false;
-        }
-        if (mode == LrmMode.RESTART) {
-            return activeServices() == 0 && protection.release();
-        }
-        // After a failed stop, the watchdog stays open and resets the node.
-        return queue.hasFailedStop() || protection.release();
     }
 
     private boolean workInMaintenance() {
@@ -612,46 +651,8 @@ public final class Lrm implements LrmDaemon {
             return false;
         }
         leaveStuckContainersToFailover();
-        boolean isDrained = activeServices() == 0 && runQueue() && protection.release() && isDraining();
-        if (!isDrained) {
-            fillQueue();
-            if (runQueue() && stopsServices() && hasNothingToMove()) {
-                // A move may have taken the place of a stop, and then have failed.
-                queueStops();
-                isDrained = runQueue() && (queue.hasFailedStop() || protection.release());
-            }
-        }
+        boolean isDrained = ends(ExitDecision::next);
         write();
         return isDrained;
-    }
-
-    private boolean workWithoutLock() {
-        boolean done = runQueue();
-        write();
-        if (!isDraining()) {
-            return false;
-        }
-        // When a whole cluster shuts down, the slowest node loses quorum. It needs no reset if it stops in time.
-        boolean stopped = stopsServices() && done && !queue.hasFailedStop();
-        // The watchdog of a dead guard would turn the shutdown into a reboot.
-        boolean needsNoGuard =
-                stopped && protection.isLeaseOnly() && leases.guard().isEmpty();
-        if (needsNoGuard || ((stopped || activeServices() == 0) && protection.abandon()) || mustLeaveLease()) {
-            return true;
-        }
-        log.error(
-                "got shutdown request in state 'lost_agent_lock' - detected " + activeServices() + " running services");
-        boolean givesUp =
-                mode == LrmMode.RESTART && env.clock().monotonicMillis() - stateSinceMillis > RESTART_PATIENCE_MILLIS;
-        if (givesUp) {
-            log.error("lost agent lock and restart request for over 90 seconds - giving up!");
-        }
-        return givesUp;
-    }
-
-    private void enter(LrmState next) {
-        log.info("status change " + state.word() + " => " + next.word());
-        state = next;
-        stateSinceMillis = env.clock().monotonicMillis();
     }
 }

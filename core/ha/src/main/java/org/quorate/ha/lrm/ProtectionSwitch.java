@@ -79,11 +79,15 @@ final class ProtectionSwitch {
 
     private void renewOnce() {
         // An open watchdog comes first, because it resets the node however the attempt to get a lease ends.
-        if (!lock.hasOpenWatchdog() && lease.renew()) {
-            return;
+        if (!lock.hasOpenWatchdog()) {
+            if (lease.renew()) {
+                return;
+            }
         }
-        if (guard.isStranded() && env.view().isQuorate() && lease.abandon()) {
-            env.log().warn("the node can get neither a lease nor a watchdog, so it gives up its services");
+        if (guard.isStranded() && env.view().isQuorate()) {
+            if (lease.abandon()) {
+                env.log().warn("the node can get neither a lease nor a watchdog, so it gives up its services");
+            }
         }
         lock.renew();
         try {
@@ -99,12 +103,20 @@ final class ProtectionSwitch {
 
     /** Tells the master, and ends the protection. Returns false if that is not safe yet. */
     boolean release() {
-        return lease.release() && lock.release();
+        // In a change from the lease to the lock, the watchdog may be all that still ends the services. So it is closed
+        // last.
+        if (!lease.release()) {
+            return false;
+        }
+        return lock.release();
     }
 
     /** Ends the protection without telling the master, and returns false if a service may still rely on it. */
     boolean abandon() {
-        return lease.abandon() && lock.abandon();
+        if (!lease.abandon()) {
+            return false;
+        }
+        return lock.abandon();
     }
 
     /** Returns whether the guard alone protects the services, so that the end of the LRM resets nothing. */
