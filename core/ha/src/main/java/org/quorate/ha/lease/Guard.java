@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.BrokenInvariantException;
 import org.quorate.ha.lease.GuardStatus.Phase;
 
 /**
@@ -196,6 +197,7 @@ public final class Guard {
      * @param leftPaused the ids of those of its services that a resumption would continue
      */
     public void workDone(Set<String> leftPaused) {
+        BrokenInvariantException.require(unfinishedOrders > 0, "only an ordered containment is verified", phase);
         if (--unfinishedOrders > 0) {
             return;
         }
@@ -300,14 +302,15 @@ public final class Guard {
     /** A resumption shortly before a surrender would interrupt the paused services twice, so it waits until the manager is back. */
     private void resumeOrSurrender(long now) {
         if (paused.isEmpty() || !managers.isSurrenderPending(paused, heldSince, now)) {
-            resume();
+            resume(now);
         } else if (managers.mustSurrender(now)) {
             mayResume = false;
             host.report(Event.CONTAINED, SURRENDER);
         }
     }
 
-    private void resume() {
+    private void resume(long now) {
+        BrokenInvariantException.require(now < leaseUntil(), "paused services continue only under a lease", phase);
         endContainment();
         phase = Phase.RUNNING;
     }
@@ -378,6 +381,11 @@ public final class Guard {
         if (now < nextFeed && timeout == timeouts.present()) {
             return OptionalInt.empty();
         }
+        BrokenInvariantException.require(
+                (phase != Phase.RUNNING && phase != Phase.CONTAINING)
+                        || now + LeaseTimes.reset(timeout) <= (phase == Phase.RUNNING ? leaseUntil() : containBy),
+                "while services may run, no feed postpones the reset beyond the end of the lease",
+                timeouts);
         // Half a heartbeat of slack lets a feed share its wake-up with a heartbeat.
         nextFeed = now + (timeout == timeouts.most() && exchange == null ? SLOW_FEED_MILLIS : LeaseTimes.HEARTBEAT / 2);
         return OptionalInt.of(timeout);
@@ -569,7 +577,7 @@ public final class Guard {
         upgradingUntil = Long.MAX_VALUE;
         if (canResume(now)) {
             // The successor would not know that it may resume the services.
-            resume();
+            resume(now);
         }
         boolean isReady = phase != Phase.RUNNING
                 || exchange == null

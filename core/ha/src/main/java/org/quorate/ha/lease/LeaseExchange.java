@@ -56,6 +56,7 @@ final class LeaseExchange {
      * @param leaseMillis the length of the lease to ask for, or 0 for none
      */
     void request(long leaseMillis, boolean hasServices, long now) {
+        holder.checkInvariants(config.roster(), config.self());
         boolean reached = reachesMajority;
         SortedSet<Integer> reachable = heard(now);
         reachable.add(config.self());

@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.quorate.base.BrokenInvariantException;
 
 /** Remembers the leases that this guard has granted to the other nodes. It needs no disk, because no lease is longer than a limit. */
 final class LeaseGrantor {
@@ -74,6 +75,8 @@ final class LeaseGrantor {
         if (request.isRenewal()) {
             grant.renewedAt = now;
         }
+        BrokenInvariantException.require(
+                length <= 0 || endOf(grant) > now + length, "a lease ends first for its holder", request);
         return true;
     }
 

@@ -4,9 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.base.BrokenInvariantException;
 
 /** Works out until when this node has a lease. */
 final class LeaseHolder {
@@ -115,5 +118,16 @@ final class LeaseHolder {
             }
         }
         return inheritedUntil;
+    }
+
+    void checkInvariants(Roster roster, int self) {
+        long until = until(roster, self);
+        Set<Integer> grantors = new HashSet<>(grantedUntil.keySet());
+        grantors.removeIf(node -> requireNonNull(grantedUntil.get(node)) < until);
+        grantors.add(self);
+        BrokenInvariantException.require(
+                roster.isBlocking(grantors) || until <= Math.max(inheritedUntil, extendedUntil),
+                "a lease never outlasts the grants of a blocking set, unless it is inherited or extended",
+                grantedUntil);
     }
 }

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.BrokenInvariantException;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.OnIsolation;
@@ -385,6 +386,9 @@ final class GuardClient {
 
     /** To resume a service is to start it, so it waits for the same checks. */
     private List<GuardedService> servicesToResume(ManagerStatus status) {
+        // Each caller has refused such a status, so no file can break this.
+        BrokenInvariantException.require(
+                !status.requestsFencingOf(env.node()), "no service resumes after a fence request", status.version);
         if (isContained() && !status.servicesOn(env.node()).isEmpty()) {
             gate.update(status);
             if (!gate.isOpen()) {

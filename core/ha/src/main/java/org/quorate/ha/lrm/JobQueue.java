@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.BrokenInvariantException;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
@@ -272,6 +273,8 @@ final class JobQueue {
         if (env.policy().skipsRemovedServices() && (resource == null || !resource.isManaged())) {
             return;
         }
+        BrokenInvariantException.require(
+                !begun.containsKey(slot.job.sid()), "a service has one job at a time", slot.job);
         begun.put(slot.job.sid(), slot);
         slot.maxRestart = resource == null ? 0 : resource.maxRestart();
         health.of(slot.job.sid()).ifPresent(service -> {

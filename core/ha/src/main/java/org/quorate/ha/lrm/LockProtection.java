@@ -2,6 +2,7 @@ package org.quorate.ha.lrm;
 
 import static org.quorate.ha.HaException.require;
 
+import org.quorate.base.BrokenInvariantException;
 import org.quorate.ha.HaException;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
@@ -102,11 +103,19 @@ final class LockProtection {
 
     /** Gives up the watchdog and the lock, once every master reads that the node has a lease. */
     void yieldToLease() {
+        BrokenInvariantException.require(
+                publisher.published().isLeased() && !publisher.hasPromisedReset(),
+                "the watchdog of running services is closed only after the lease is published",
+                publisher);
         closeWatchdog();
         env.locks().release(lock);
     }
 
     private void closeWatchdog() {
+        BrokenInvariantException.require(
+                !publisher.intended().isArmed() && !publisher.published().isArmed(),
+                "the watchdog is not closed while jobs may begin under it",
+                publisher);
         isOpen = false;
         env.watchdog().close();
         env.event(HaEvent.Kind.WATCHDOG_RELEASED, "", env.node(), "The LRM has closed its watchdog.");

@@ -298,6 +298,10 @@ public final class Lrm implements LrmDaemon {
 
     /** Takes a step, and returns whether it has succeeded. */
     private boolean act(Step step) {
+        BrokenInvariantException.require(
+                step != Step.RELEASE || queue.isEmpty() || clusterShutdown.isUnderWay(),
+                "the protection is released only when no job is left, unless the cluster shuts down",
+                state);
         return switch (step) {
             case START -> true;
             case RENEW -> protection.renew();

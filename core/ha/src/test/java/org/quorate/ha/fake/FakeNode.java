@@ -105,7 +105,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     public boolean isLrmStalled;
     public FileTraffic crmTraffic = new FileTraffic();
     public FileTraffic lrmTraffic = new FileTraffic();
-    GuardLink guardLink = GuardLink.NONE;
+    public GuardLink guardLink = GuardLink.NONE;
 
     /** The counts of the daemon that runs now. */
     private FileTraffic traffic = crmTraffic;

@@ -3,6 +3,7 @@ package org.quorate.simulation.lease;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleConsumer;
 import java.util.function.LongFunction;
+import org.quorate.base.BrokenInvariantException;
 
 /** Runs one seed of the lease simulation (docs/internals/verification.md). It can be loaded together with a mutant. */
 public final class LeaseRun implements LongFunction<String> {
@@ -39,6 +40,8 @@ public final class LeaseRun implements LongFunction<String> {
                     : cluster.lateViolations.getLast().describe();
         } catch (Violation broken) {
             violation = broken.describe();
+        } catch (BrokenInvariantException broken) {
+            violation = String.valueOf(broken.getMessage());
         }
         return new Result(violation, cluster.master.takeovers(), time.history());
     }
