@@ -34,8 +34,9 @@ final class ExpiryTally {
     void count(Heartbeat.Reply reply, Roster roster, long now) {
         long sentAt = reply.request().millis();
         reply.expired().forEach((node, millis) -> {
-            // The reply was made within the round trip, so an expiry that is older than the round trip covers the
-            // request's moment.
+            // The voter's grant may have ended only while the request was on its way, when another voter had already
+            // granted a new lease. The reply was made within the round trip, so only an expiry that is older than the
+            // round trip covers the request's moment.
             if (millis >= LeaseTimes.withDrift(now - sentAt + 1)) {
                 add(sentAt, reply.from(), node, roster);
             }
@@ -52,7 +53,7 @@ final class ExpiryTally {
         }
     }
 
-    /** Drops what was counted under other votes. */
+    /** Drops what was counted under other votes. Such a majority need not meet a blocking set of the new ones. */
     void forgetRoster() {
         voters.clear();
         expiredAt.clear();

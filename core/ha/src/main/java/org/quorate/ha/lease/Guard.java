@@ -117,6 +117,8 @@ public final class Guard {
             managers.note(addendum.newest());
             addendum.progress().ifPresent(progress -> managers.noteProgress(progress, now));
         }
+        // The peers still count the grants to the previous process. Without them, an upgrade would contain the
+        // services.
         if (exchange != null) {
             exchange.holder.inherit(handover.leaseUntil(), handover.askedUntil());
             // A new LRM must go on announcing what rests on the file system, or the master would not wait for it.
@@ -124,6 +126,7 @@ public final class Guard {
                 exchange.holder.extend(addendum.extendedUntil());
                 exchange.grantor.inherit(addendum.grantEnds());
             } else if (exchange.config().roster().deviceVotes() > 0) {
+                // An earlier release does not say how much of its lease is an extension, so all of it is announced.
                 exchange.holder.extend(Math.min(handover.leaseUntil(), now + LeaseTimes.MAX_LEGACY_LEASE));
             }
         }
@@ -143,7 +146,7 @@ public final class Guard {
         return timeouts.exists();
     }
 
-    /** A containment that is under way may be waiting for the reset. */
+    /** A containment that is under way may hang, and then only the reset ends the services. So the device stays until it is over. */
     private void dropUnreliableDevice() {
         if (!isDeviceReliable && phase != Phase.CONTAINING) {
             timeouts = WatchdogTimeouts.NONE;
@@ -165,9 +168,13 @@ public final class Guard {
                         exchange.config().roster(), exchange.config().self());
     }
 
-    /** This runs before every input, so that no lease that arrives later can hide an interruption. */
+    /**
+     * Contains the services while the rest of the lease still covers a reset. This runs before every input: the guard may have been paused
+     * beyond the end of its lease, and a grant that it handled first would hide that the master may have taken over.
+     */
     private void checkLease(long now) {
         long until = leaseUntil();
+        // Once the lease has ended, the master may have started the services elsewhere. No later lease undoes that.
         mayResume &= now < until;
         if (now < until - LeaseTimes.reserve(timeouts.present())) {
             heldSince = Math.min(heldSince, now);
@@ -183,6 +190,8 @@ public final class Guard {
 
     private void contain(long deadline, String reason) {
         containBy = deadline;
+        // The LRM may have made its check for a fence request before the containment. Its request to run must now be
+        // refused.
         acquireUntil = 0;
         heldSince = Long.MAX_VALUE;
         host.report(Event.LEASE_LOST, reason);
@@ -198,6 +207,7 @@ public final class Guard {
      */
     public void workDone(Set<String> leftPaused) {
         BrokenInvariantException.require(unfinishedOrders > 0, "only an ordered containment is verified", phase);
+        // A later order is still under way, so this verification does not cover everything that may run.
         if (--unfinishedOrders > 0) {
             return;
         }
@@ -246,6 +256,7 @@ public final class Guard {
                         + (needsReset ? ". This is the second time, so the node is reset." : "."));
     }
 
+    /** A containment that the lease has not forced gets just the usual time, so that a hanging one does not delay the failover. */
     private long earliestDeadline(long now) {
         return Math.min(leaseUntil(), now + LeaseTimes.reserve(timeouts.present()));
     }
@@ -329,8 +340,12 @@ public final class Guard {
     private void sendRequests(LeaseExchange peers, long now) {
         long length = wantsLease(now) ? leaseMillis(peers, now) : 0;
         if (length == 0) {
+            // Services may run until their containment is verified. If the lease were given back now, the master would
+            // start them elsewhere before the reset.
             peers.holder.end(phase == Phase.CONTAINING ? containBy : now, now);
         } else if (length > 0 && timeouts.present() <= leasedTimeout(peers.config(), now)) {
+            // An upgrade is over, or the failover time was lowered. The lease is shortened only after the device has
+            // the shorter timeout, because the reset could otherwise come after the end of the lease.
             peers.holder.shorten(now + length, now);
         }
         peers.request(length, phase == Phase.RUNNING || canResume(now), now);
@@ -370,6 +385,8 @@ public final class Guard {
         if (!timeouts.exists()) {
             return OptionalInt.empty();
         }
+        // The containment hangs, for example on a process in uninterruptible I/O. After one more feed, the node could
+        // still run when its lease ends and the master starts the services elsewhere.
         if (phase == Phase.CONTAINING && now > containBy - LeaseTimes.reset(timeouts.present())) {
             if (!hasStoppedFeeding) {
                 hasStoppedFeeding = true;
@@ -392,10 +409,13 @@ public final class Guard {
     }
 
     private int wantedTimeout(long now) {
+        // The time of the last feed was computed for this timeout. A longer one would delay the reset beyond the lease.
         if (phase == Phase.CONTAINING) {
             return timeouts.present();
         }
         int wanted = exchange != null && wantsLease(now) ? leasedTimeout(exchange.config(), now) : timeouts.most();
+        // An upgrade wants a longer timeout, and so a longer reserve. Until the peers have granted the longer lease,
+        // that timeout would let the reset come after the end of the lease, or force a containment at once.
         boolean isCovered = now + LeaseTimes.FRESHNESS < leaseUntil() - LeaseTimes.reserve(wanted);
         return phase != Phase.RUNNING || wanted < timeouts.present() || isCovered ? wanted : timeouts.present();
     }
@@ -418,11 +438,14 @@ public final class Guard {
                 managers.noteProgress(progress, now);
                 yield true;
             }
+            // The LRM has seen paused services, but the guard has resumed them since. They would run on without a
+            // lease.
             case GuardRequest.Discard _ -> phase != Phase.RUNNING && enter(Phase.IDLE, List.of());
             case GuardRequest.Configure configure -> configure(configure);
             case GuardRequest.Acquire _ -> acquire(now);
             case GuardRequest.Extend extend -> extend(extend.until());
             case GuardRequest.Run run -> run(run, now);
+            // An update comes without a check for a fence request, so it must not end a containment.
             case GuardRequest.Update update -> phase == Phase.RUNNING && enter(phase, update.services());
             case GuardRequest.Release release -> enter(Phase.IDLE, release.services());
         };
@@ -443,7 +466,9 @@ public final class Guard {
                 || request.config().hasVotesOf(exchange.config())) {
             exchange.configure(request.config());
         } else {
-            // Above all, the guard must still learn that it is to grant no more leases.
+            // The master judges this lease by the votes that the node has published. With other votes, the guard could
+            // count a lease that the master proves to have expired. It takes the rest of the configuration, because
+            // above all it must still learn that it is to grant no more leases.
             exchange.configure(request.config()
                     .withRoster(exchange.config().self(), exchange.config().roster()));
             return false;
@@ -452,6 +477,8 @@ public final class Guard {
     }
 
     private boolean acquire(long now) {
+        // The containment may hang. A new lease would not postpone the reset, but the master would wait for it before
+        // it recovers the services.
         if (exchange == null || phase == Phase.CONTAINING) {
             return false;
         }
@@ -465,6 +492,8 @@ public final class Guard {
     private boolean run(GuardRequest.Run request, long now) {
         // The LRM has just written its status, and must get the time to start what it is given.
         managers.progress().ifPresent(last -> managers.noteProgress(last, now));
+        // The LRM finds no fence request, and is then paused. The lease ends, the master takes over, and the node gets
+        // a new lease. The LRM's check is outdated by then, so only a lease that began before the check counts.
         return heldSince <= request.since() && enter(Phase.RUNNING, request.services());
     }
 
@@ -478,6 +507,8 @@ public final class Guard {
 
     /** Returns false if the caller must ask again, because paused services that may not continue have to be killed first. */
     private boolean enter(Phase next, List<GuardedService> allowed) {
+        // A containment or a kill is under way. It would hit a service that the LRM starts now, and if it hung after
+        // the guarding had ended, nothing would reset the node.
         if (unfinishedOrders > 0) {
             return false;
         }
@@ -485,6 +516,8 @@ public final class Guard {
             Map<String, Long> tokens = new HashMap<>();
             allowed.stream().filter(GuardedService::mayContinue).forEach(each -> tokens.put(each.sid(), each.token()));
             mayResume = false;
+            // A service was started on another node while it was paused here, so it has a new fencing token. The paused
+            // instance would write its outdated memory over the newer data, and must be dead before anything continues.
             List<GuardedService> stale = pausable().stream()
                     .filter(each -> !Long.valueOf(each.token()).equals(tokens.get(each.sid())))
                     .toList();
@@ -579,6 +612,9 @@ public final class Guard {
             // The successor would not know that it may resume the services.
             resume(now);
         }
+        // Nothing feeds the device or renews the lease while the successor starts. Without the longer timeout and
+        // lease, a slow start would reset the node. The successor would not learn the result of an unfinished
+        // containment either.
         boolean isReady = phase != Phase.RUNNING
                 || exchange == null
                 || (timeouts.present() == leasedTimeout(exchange.config(), now)

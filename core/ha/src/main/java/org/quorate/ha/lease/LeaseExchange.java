@@ -61,6 +61,8 @@ final class LeaseExchange {
         SortedSet<Integer> reachable = heard(now);
         reachable.add(config.self());
         reachesMajority = config.roster().isMajority(reachable);
+        // The whole network was down, and all leases have ended. The nodes come back one by one, and the first majority
+        // would take over from the others just before they return.
         if (reachesMajority && !reached) {
             grantor.postponeExpiries(now + LeaseTimes.rejoinGrace(config.failoverSeconds()));
         }
@@ -82,11 +84,14 @@ final class LeaseExchange {
         }
     }
 
+    /** A guard that reaches no majority is cut off itself. Its first replies after an outage must not report all peers as expired. */
     private SortedMap<Integer, Long> expired(long now) {
         return reachesMajority ? grantor.expired(config.roster(), config.self(), now) : Collections.emptySortedMap();
     }
 
     void receive(Heartbeat heartbeat, long now) {
+        // A node that was removed from the cluster may still run its guard. It must get no lease for services that have
+        // been recovered.
         if (heartbeat.from() == config.self() || !config.roster().has(heartbeat.from())) {
             return;
         }
@@ -116,6 +121,8 @@ final class LeaseExchange {
     }
 
     private void accept(Heartbeat.Reply reply, long now) {
+        // The reply is meant for an earlier process, perhaps of another boot. Its times mean nothing on this clock, and
+        // could give this node a lease that no grantor remembers.
         if (reply.request().process() != process) {
             return;
         }
@@ -160,7 +167,10 @@ final class LeaseExchange {
         return news;
     }
 
-    /** Returns the length of the longest lease that all peers grant. */
+    /**
+     * Returns the length of the longest lease that all peers grant. The guard of an earlier release would refuse a longer one, and healthy
+     * services would be contained in the middle of a rolling upgrade.
+     */
     long longestLease() {
         return contacts.values().stream().anyMatch(contact -> contact.news() == null)
                 ? LeaseTimes.MAX_LEGACY_LEASE

@@ -38,6 +38,10 @@ final class LeaseGrantor {
         startedAt = now;
     }
 
+    /**
+     * This guard grants a lease, and its node reboots. If the new process reported that lease as expired, a master could take over while
+     * the holder still relies on it. So the longest lease is assumed until the holder asks again.
+     */
     private Grant of(int node) {
         return grants.computeIfAbsent(node, _ -> new Grant(startedAt + LeaseTimes.withDrift(LeaseTimes.MAX_LEASE)));
     }
@@ -52,11 +56,17 @@ final class LeaseGrantor {
         long length = request.until() - request.sent().millis();
         boolean isFresh =
                 request.heard().process() == process && now - request.heard().millis() <= LeaseTimes.FRESHNESS;
+        // A replayed request would replace the assumption by a shorter grant. A node that can send but not receive
+        // would keep its grants alive and block its own failover. A longer lease would outlast what the next process
+        // assumes.
         if (!isFresh || length > LeaseTimes.MAX_LEASE) {
             return false;
         }
         Grant grant = of(request.from());
-        // A request covers all earlier ones of its node, and so replaces them and the assumption.
+        // A request covers all earlier ones of its node, and so replaces them and the assumption. One that was
+        // overtaken must not, because it may ask for less than its sender now relies on. The clocks of two processes
+        // cannot be compared, so another process counts as the later one only if it has heard from this guard since the
+        // last grant.
         boolean isNewest = request.sent().process() == grant.request.process()
                 ? request.sent().millis() > grant.request.millis()
                 : request.heard().millis() > grant.grantedAt;
@@ -66,10 +76,12 @@ final class LeaseGrantor {
             grant.until = Math.min(grant.until, now);
             grant.grantedAt = now;
         } else if (request.sent().process() != grant.request.process()) {
-            // It is not known which of the two processes is the later one.
+            // It is not known which of the two processes is the later one. If this request were granted, a request of
+            // the other process, which does not cover it, could replace the grant.
             return false;
         }
         if (length > 0) {
+            // The holder counts from when it sent the request, and its clock may be slower than this one.
             grant.until = Math.max(grant.until, now + LeaseTimes.withDrift(length));
         }
         if (request.isRenewal()) {

@@ -31,6 +31,10 @@ final class LeaseHolder {
         askedUntil = asked;
     }
 
+    /**
+     * A grantor replaces its grant by the newest request. If that asked for less than an earlier one, whose grant this node still relies
+     * on, the lease would end for the grantor first.
+     */
     void ask(long until) {
         askedUntil = Math.max(askedUntil, until);
     }
@@ -40,7 +44,10 @@ final class LeaseHolder {
         return askedUntil;
     }
 
-    /** Gives back what the guards have granted beyond this time. The next request tells them. */
+    /**
+     * Gives back what the guards have granted beyond this time. This node stops relying on it first, because the next request lets the
+     * grantors forget it, and a master may then take over.
+     */
     void shorten(long until, long now) {
         if (askedUntil > until) {
             askedUntil = until;
@@ -60,14 +67,19 @@ final class LeaseHolder {
     void accept(Heartbeat.Reply reply, int self, long now) {
         long granted = grantedUntil.getOrDefault(reply.from(), 0L);
         if (granted > now && reply.expired().containsKey(self) && isAfterGrant(reply)) {
-            // A lease ends first for its holder, so this node's clock has stalled.
+            // A lease ends first for its holder, yet the grantor reports an expiry that is later than the grant. So
+            // this node's clock has stalled, as in a paused virtual machine, and the master may have taken over
+            // already.
             end(0, now);
         } else if (reply.granted() > granted && reply.request().millis() > shortenedAt) {
+            // A delayed reply to a request from before a shortening is ignored. It would bring back a grant that its
+            // grantor has since forgotten.
             grantedUntil.put(reply.from(), reply.granted());
             grantedBy.put(reply.from(), reply);
         }
     }
 
+    /** A delayed reply from before the grant reports an expiry too. If it counted, reordered packets would contain the services. */
     private boolean isAfterGrant(Heartbeat.Reply reply) {
         Heartbeat.Reply grant = requireNonNull(grantedBy.get(reply.from()));
         return reply.sent().process() == grant.sent().process()
@@ -84,7 +96,10 @@ final class LeaseHolder {
         return extendedUntil;
     }
 
-    /** Drops what was computed from other votes. The grants themselves hold under any roster. */
+    /**
+     * Drops what was computed from other votes, because a majority of the new votes need not include a node that knows of it. The grants
+     * themselves hold under any roster.
+     */
     void forgetRoster() {
         inheritedUntil = 0;
         extendedUntil = 0;
@@ -95,7 +110,10 @@ final class LeaseHolder {
         return Math.max(extendedUntil, grantedUntil(roster, self));
     }
 
-    /** Returns until when a blocking set has granted the lease. */
+    /**
+     * Returns until when a blocking set has granted the lease. With fewer grantors, the other nodes would be a majority that sees no lease,
+     * and their master would recover services that still run here.
+     */
     long grantedUntil(Roster roster, int self) {
         // This runs for each heartbeat. The grants for one request end together, so the map has few entries.
         SortedMap<Long, Long> votesByEnd = new TreeMap<>(Comparator.reverseOrder());
@@ -108,6 +126,7 @@ final class LeaseHolder {
                 votesByEnd.merge(end, member.votes(), Long::sum);
             }
         }
+        // No majority can form without this node, as with two_node, so no master can prove that its lease has expired.
         if (roster.areBlocking(votes)) {
             return Long.MAX_VALUE;
         }

@@ -72,6 +72,9 @@ final class ManagerWatch {
     /** Takes note of what the peers that answer have said. */
     void observe(Map<Integer, Heartbeat.News> news, Roster roster, long now) {
         boolean hearsAll = news.size() == roster.members().size() - 1;
+        // This guard has just started, and knows no version. An absent node may run services by a newer status than the
+        // files have. Until all peers have answered, or such a node has lost its lease, an old backup could pass for
+        // the newest.
         remembersFrom = Math.min(remembersFrom, hearsAll ? now : now + HaTimes.RESET_BOUND);
         List<Integer> working = new ArrayList<>();
         boolean isAwaited = false;
@@ -81,7 +84,8 @@ final class ManagerWatch {
                 isAwaited |= peer.getValue().isAwaited();
             }
         }
-        // Of two nodes, the other one takes over by its fence device.
+        // The managers are down on most nodes, for example after a bad upgrade. A surrender would then stop services
+        // that nobody can recover. Of two nodes, the other one takes over by its fence device.
         boolean canTakeOver = !working.isEmpty()
                 && (roster.isMajority(working) || roster.members().size() == 2);
         aloneAt = canTakeOver ? aloneAt : now;
@@ -114,6 +118,10 @@ final class ManagerWatch {
                 && !alive.containsAll(progress.expected());
     }
 
+    /**
+     * The node's disk or manager has died, but its guard is locked in memory and keeps the lease. A service that has crashed would then
+     * stay down forever. Services that run, and for which no master waits, are left alone.
+     */
     boolean mustSurrender(long now) {
         boolean needsManager = now - servicesRanAt > 4 * INSPECTION_MILLIS || now - unawaitedAt >= WORKING_MILLIS;
         return progress != null

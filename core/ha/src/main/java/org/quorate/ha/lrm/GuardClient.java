@@ -115,7 +115,10 @@ final class GuardClient {
         obstacle = findObstacle();
     }
 
-    /** A node with services keeps its lease while a changed device waits for its test. The master trusts no such device. */
+    /**
+     * The operator edits the fence device of a node that has services. The node keeps its lease while the device waits for its test, so
+     * that the edit interrupts nothing. That is safe, because the master trusts no untested device.
+     */
     private void readFenceDevices() {
         FenceTopology own = env.store().readFenceTopologies().getOrDefault(env.node(), FenceTopology.NONE);
         FenceDeviceStates states =
@@ -154,6 +157,8 @@ final class GuardClient {
         long now = env.clock().monotonicMillis();
         boolean isMixed = env.view().members().entrySet().stream()
                 .anyMatch(member -> member.getValue() && !leases.hasGuard(member.getKey()));
+        // A node without a guard can become master, and would take over without waiting for leases. So the guard soon
+        // stops granting them, and the other nodes go back to their locks.
         mixedSince = isMixed ? Math.min(mixedSince, now) : Long.MAX_VALUE;
         Roster roster = leases.roster().orElse(null);
         if (roster != null && leases.idOf(env.node()).isPresent()) {
@@ -183,6 +188,8 @@ final class GuardClient {
         if (!leases.isOn() || env.machine().isLeavingLeases()) {
             return leases.isOn() ? LeaseObstacle.MIXED : leases.obstacle();
         }
+        // A containment can hang. A lease is used only if something else then ends the services before a takeover: a
+        // fence device, or a watchdog. A node from which nobody can take over needs neither.
         if (hasFenceDevice || keepsLease || isBlockingAlone() || isResetInTime()) {
             return LeaseObstacle.NONE;
         }
@@ -198,13 +205,18 @@ final class GuardClient {
                         .isBlocking(List.of(leases.idOf(env.node()).getAsInt()));
     }
 
+    /** A hypervisor can pause the clock and the watchdog together. The node would then continue its services after their recovery. */
     private boolean isResetInTime() {
         return known != null
                 && known.hasWatchdog()
                 && (!env.machine().isVirtual() || leases.options().leasesInVirtualMachines());
     }
 
-    /** Returns whether the LRM is to try for a lease. Other votes can be set only while no master relies on one. */
+    /**
+     * Returns whether the LRM is to try for a lease. After a change of corosync.conf, a blocking set of the old votes need not meet a
+     * majority of the new ones, so a master could prove the expiry of a lease that still lasts. The node therefore changes to a lock until
+     * its guard has the new votes, unless no master relies on its lease.
+     */
     boolean isWanted() {
         boolean hasVotes = known != null
                 && leases.roster()
@@ -254,7 +266,7 @@ final class GuardClient {
     }
 
     private boolean lacksGrants(GuardStatus guard) {
-        // A master of Proxmox VE does not wait for an extension.
+        // A master of Proxmox VE does not wait for an extension, and would recover services that still run under it.
         return leases.obstacle() != LeaseObstacle.MIXED
                 && leases.roster().isPresent()
                 && guard.grantedUntil() < guard.now() + guard.leaseMillis() - EXTEND_AFTER_MILLIS;
@@ -303,6 +315,8 @@ final class GuardClient {
         GuardStatus guard = answer(new GuardRequest.Query());
         long until = guard.now()
                 + LeaseTimes.extension(guard.leaseMillis(), leases.roster().orElseThrow());
+        // The barrier's write announces the extension, and only then does the guard get it. In the other order, a node
+        // that is cut off in between would run its services for longer than the master waits.
         pendingExtension = until;
         try {
             barrier.run();
@@ -310,6 +324,7 @@ final class GuardClient {
             pendingExtension = 0;
             throw refused;
         }
+        // If this times out, a slow guard may still carry it out, so the following writes go on announcing it.
         GuardStatus _ = answer(new GuardRequest.Extend(until));
         pendingExtension = 0;
     }
@@ -326,7 +341,8 @@ final class GuardClient {
      */
     void run(ManagerStatus status, long since) {
         if (status.masterNode == null) {
-            // The master still knows the services of a deleted file, and relies on the guard for them.
+            // Somebody has deleted manager_status. The master still knows the services, and relies on the guard for
+            // them. With the empty list of this status, the guard would contain nothing.
             throw new HaException("no master has written its status");
         }
         List<GuardedService> list = servicesToResume(status);
@@ -346,7 +362,7 @@ final class GuardClient {
                 && isAccepted(new GuardRequest.Update(registered));
     }
 
-    /** Returns whether the guard answers for every service that may run here by this status. */
+    /** Returns whether the guard answers for every service that may run here by this status. A deleted file replaces nothing. */
     boolean register(ManagerStatus status) {
         if (status.masterNode == null) {
             return false;
@@ -384,7 +400,10 @@ final class GuardClient {
         return true;
     }
 
-    /** To resume a service is to start it, so it waits for the same checks. */
+    /**
+     * To resume a service is to start it, so it waits for the same checks. Otherwise files that were rolled back would let a paused service
+     * continue while another node runs it.
+     */
     private List<GuardedService> servicesToResume(ManagerStatus status) {
         // Each caller has refused such a status, so no file can break this.
         BrokenInvariantException.require(
@@ -395,7 +414,9 @@ final class GuardClient {
                 throw new HaException("the other nodes have not yet checked which services they run");
             }
         }
-        // Old files have old fencing tokens, and the masters of earlier releases renew those of few guests.
+        // Another node may have run the service while it was paused here. Only a changed fencing token shows that. Old
+        // files have old tokens, and the masters of earlier releases renew those of few guests, so in doubt it is
+        // killed.
         Resources resources = env.store().readResources();
         Predicate<String> hasValidToken = sid -> !gate.mayHaveOldFiles()
                 && (!status.version.isNone()
@@ -410,6 +431,9 @@ final class GuardClient {
         List<GuardedService> list = new ArrayList<>();
         status.services.forEach((sid, entry) -> {
             boolean isOwn = entry.node.equals(env.node());
+            // A guest that is migrating here, or a service that was not seen to be absent, may run here too. If the
+            // guard did not know it, it would survive a containment. Only the node's own services may continue after
+            // one.
             boolean mayRun = isOwn || env.node().equals(entry.target) || !services.isKnownToBeAbsent(sid);
             if (mayRun && entry.runState != RunState.PROBING) {
                 list.add(new GuardedService(
@@ -439,7 +463,8 @@ final class GuardClient {
                 .filter(each -> each.getValue().state == ServiceState.STARTED)
                 .map(Map.Entry::getKey)
                 .toList();
-        // To give services up helps only if another node can take them over.
+        // To give services up helps only if another node can take them over. A detached manager is silent on purpose,
+        // and its upgrade must not stop them.
         boolean maySurrender = !isDetached && (leasedState() == GuardState.LEASED || hasFenceDevice);
         long now = env.clock().monotonicMillis();
         boolean isReported = isAccepted(new GuardRequest.Progress(
@@ -462,6 +487,8 @@ final class GuardClient {
     NodeObservation observation() {
         SortedMap<Integer, Long> expired = new TreeMap<>();
         leases.guard()
+                // The guard's answer must be as new as the version that is reported with it. An older expiry could pass
+                // for one after the fence request of that version, although the node has had a lease since.
                 .filter(guard -> guard.peers().newest().equals(leases.newest()))
                 .ifPresent(guard -> guard.peers().grantEnds().forEach((node, end) -> {
                     if (end < guard.now()) {

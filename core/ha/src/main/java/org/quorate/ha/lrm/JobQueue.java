@@ -160,7 +160,8 @@ final class JobQueue {
 
     /** Queues the job in place of a waiting one of its service. */
     void add(Job job) {
-        // Proxmox drops a job whose service is busy, even the stop for a shutdown.
+        // Proxmox drops a job whose service is busy, even the stop for a shutdown. A service that is just starting
+        // would then still run when the LRM closes its watchdog.
         if (!begun.containsKey(job.sid())
                 || (job.uid().isEmpty() && env.policy().completesTransitions())) {
             Slot former = waiting.get(job.sid());

@@ -39,9 +39,9 @@ final class LeaseProtection {
      * @throws HaException with any other obstacle
      */
     boolean renew() {
+        // A node goes back to Proxmox's manager, and waits only for the leases that it sees. A lease that began after
+        // that would be unknown to the new master, so the LRM first reads the reports that would announce the change.
         if (!lease.isRunning()) {
-            // A node that goes back to Proxmox's manager waits only for the leases that it sees,
-            // so no new one may begin.
             lease.readSkippedReports();
         }
         if (!lease.isWanted()) {
@@ -57,11 +57,18 @@ final class LeaseProtection {
         if (continuesUnchanged()) {
             return true;
         }
+        // The node was cut off, its lease ended, and the master is recovering its services. A new lease alone must not
+        // let them continue. The write is ordered after the master's fence request, so the read after it finds the
+        // request.
         StatusReader.Reading reading = publisher.writeAndRead();
         if (!reading.isBinding()) {
+            // An old file can hide that request. It does no harm only to services that have run under the lease all
+            // along.
             require(lease.isRunning() && publisher.published().isLeased(), "manager_status is out of date");
             return true;
         }
+        // The guard gets the services before the master reads "leased". Otherwise a node that is cut off in between
+        // would keep running what the master recovers when the lease ends.
         lease.run(reading.status(), since.getAsLong());
         if (!publisher.published().isLeased()) {
             report("The services of " + env.node() + " are protected by a lease.");
@@ -70,6 +77,8 @@ final class LeaseProtection {
         if (!publisher.isPublished()) {
             ManagerStatus _ = publisher.barrier();
         }
+        // No master takes the end of this lease for a proof, so the guard may now change its votes or drop a bad
+        // watchdog.
         if (publisher.published() == GuardState.LEASED_WITHOUT_RESET) {
             lease.configure(true);
         }
@@ -90,7 +99,7 @@ final class LeaseProtection {
         return reading.isBinding() && lease.covers(reading.status());
     }
 
-    /** The change to a lock can take a while, and the services depend on the lease until then. */
+    /** The change to a lock can take a while. If too few guards answer meanwhile, the guard would contain healthy services. */
     private void keepLeaseUntilLocked() {
         if (lease.needsExtension() && env.view().isQuorate()) {
             extend();
@@ -98,6 +107,8 @@ final class LeaseProtection {
     }
 
     private void extend() {
+        // If the absent nodes could form a majority that never sees this write, their master would not wait for the
+        // extension. The write itself can wait for a new ring, so this is checked again after it.
         if (areWritesBinding()) {
             lease.extend(() -> {
                 boolean isBinding = publisher.writeAndRead().isBinding();
@@ -120,6 +131,8 @@ final class LeaseProtection {
      */
     void yieldToLock() {
         if (lease.protectsServices()) {
+            // A master that has read "leased" and asked to fence the node would recover the services as soon as the
+            // lease is given back. So the lease stays until "armed" is written, and no fence request has preceded it.
             StatusReader.Reading reading = publisher.writeAndRead();
             require(reading.isBinding() || lease.isRunning(), "manager_status is out of date");
             // An outdated status must not resume what the guard may have paused just now.
@@ -134,12 +147,18 @@ final class LeaseProtection {
             return true;
         }
         try {
+            // Without a status, neither the report nor the guard would have the right list of the services that go on.
             require(!lease.hasUnlistedServices(), "manager_status is missing or out of date");
+            // The master has recovered all services elsewhere. What is paused here is an old instance, and must be
+            // killed.
             if (lease.isContained()
                     && env.store().readManagerStatus().servicesOn(env.node()).isEmpty()) {
                 return abandon();
             }
 
+            // The services run on after the release. A master that still read "leased" would start them again as soon
+            // as the lease is given back. So "released" must reach every future master first. The ring can change
+            // during that write, so the conditions are checked again after it.
             publisher.requireLastingRelease();
             publisher.intend(GuardState.RELEASED);
             ManagerStatus current = publisher.barrier();
@@ -149,6 +168,8 @@ final class LeaseProtection {
             report("The LRM of " + env.node() + " has ended its lease.");
             return true;
         } catch (HaException failure) {
+            // The master cannot be told. That does no harm if nothing runs. Paused services are kept, because they may
+            // yet continue.
             if (!lease.isContained()) {
                 if (abandon()) {
                     return true;
@@ -165,6 +186,7 @@ final class LeaseProtection {
             return true;
         }
         try {
+            // The master takes the end of the lease for the end of the services, and would start a running one again.
             if (!lease.isContained() && !services.mayRun().isEmpty()) {
                 return false;
             }
@@ -172,6 +194,7 @@ final class LeaseProtection {
             env.log().error("unable to find out which services run - " + failure.getMessage());
             return false;
         }
+        // No job may begin under the promise that ends here. A promise of the lock is still kept, and stays.
         if (publisher.intended().isLeased()) {
             publisher.retract();
         }

@@ -77,6 +77,8 @@ final class LocalServices {
      */
     SortedSet<String> mayRun() {
         StatusReader.Reading reading = statuses.read();
+        // An old or deleted status may omit a service that runs here. The LRM would then close the watchdog that is to
+        // end it.
         if (!reading.isBinding() || reading.status().masterNode == null) {
             return runningAmong(candidates());
         }
@@ -115,6 +117,8 @@ final class LocalServices {
      * @throws HaException if it cannot be found out what runs
      */
     void takeInventory(long term) {
+        // A start that is under way would be missing from the answer, and the master would start the service elsewhere
+        // too.
         if (queue.busyServices().isEmpty()) {
             inventory = runningAmong(candidates());
             inventoryTerm = term;
@@ -166,6 +170,8 @@ final class LocalServices {
     }
 
     private boolean isForeign(Resource resource, ServiceEntry entry) {
+        // A guest runs here during and after its migration, before the master has recorded that. A stop would interrupt
+        // it.
         boolean arriving = env.node().equals(resource.home())
                 || (env.node().equals(entry.target) && !ServiceIds.isHostService(resource.sid()));
         return entry.runState == RunState.PROBING || !(entry.node.equals(env.node()) || arriving);
@@ -177,6 +183,7 @@ final class LocalServices {
         foreign.forEach((sid, entry) -> {
             boolean busy = queue.busyServices().contains(sid);
             if (entry.runState == RunState.PROBING) {
+                // A job may be starting the unit, and "not running" would let the master start it on another node.
                 if (!busy) {
                     probes.put(entry.uid, running.contains(sid));
                 }
@@ -184,6 +191,8 @@ final class LocalServices {
                     queue.health().of(sid).ifPresent(ServiceHealth::notePartlyRunning);
                 }
             } else if (busy || running.contains(sid)) {
+                // The files were rolled back, and give the service to its former node. That node starts nothing that is
+                // reported here.
                 found.add(sid);
                 // A guest may have begun to migrate here since the status was read, so it is stopped only at the second
                 // look.

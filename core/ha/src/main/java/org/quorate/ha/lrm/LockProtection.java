@@ -41,13 +41,19 @@ final class LockProtection {
      * @throws HaException with the obstacle
      */
     void renew() {
+        // A master of Proxmox VE takes the expiry of the lock for a reset, so a node that cannot be reset takes no
+        // lock.
         require(isOpen || env.watchdog().isAvailable(), "the node has no watchdog");
         require(env.view().isQuorate(), "the node has no quorum");
         publisher.requireAuthority();
         long start = env.clock().monotonicMillis();
         require(env.locks().take(lock) != Locks.Outcome.REFUSED, "the agent lock cannot be had");
-        // The renewal is ordered after every fence request that was written before it, so this read misses none.
+        // The master asks to fence the node, and starts counting. If the LRM updated its watchdog after that, the
+        // services would still run when the master recovers them. The renewal is ordered after every fence request that
+        // was written before it, so this read misses none.
         publisher.requireNoFenceRequest();
+        // Taking the lock can wait for a new ring. If that is a minority with lowered votes, the lock was renewed only
+        // there, and the master of the majority goes on counting.
         VoteStatus votes = publisher.requireAuthority();
         requireRecent(start);
         if (!isOpen) {
@@ -55,9 +61,14 @@ final class LockProtection {
             isOpen = true;
             env.event(HaEvent.Kind.WATCHDOG_ARMED, "", env.node(), "The LRM has opened its watchdog.");
         }
+        // The LRM may have been paused since the renewal. The master counts from the renewal, so the watchdog must too.
         env.watchdog().update(start);
+        // With two_node, both sides of a partition have quorum and update their watchdogs, so neither may promise a
+        // reset.
         publisher.intend(votes.relaxation().isConfigured() ? GuardState.ARMED_WITHOUT_MAJORITY : GuardState.ARMED);
         if (!publisher.isPublished()) {
+            // After a long pause, the lock may have expired. The LRM would then report a protection that it no longer
+            // has.
             requireRecent(start);
             publisher.write();
             require(publisher.isPublished(), "the partition lost its majority while the watchdog was being armed");
@@ -70,6 +81,9 @@ final class LockProtection {
 
     /** Tells the master, closes the watchdog and releases the lock. Returns false if that is not safe yet. */
     boolean release() {
+        // If the node were cut off right after it had closed the watchdog silently, the master would read "armed", wait
+        // for a reset that never comes, and start the running services again. So the master is told first. If that
+        // fails, the watchdog is closed only if nothing runs.
         if (isOpen) {
             try {
                 publisher.requireLastingRelease();
@@ -84,6 +98,7 @@ final class LockProtection {
         if (!abandon()) {
             return false;
         }
+        // A master of Proxmox VE takes a free lock for a fenced node, so the lock is released last.
         env.locks().release(lock);
         return true;
     }
@@ -91,6 +106,8 @@ final class LockProtection {
     /** Closes the watchdog without telling the master, and returns false if a service that may run relies on it. */
     boolean abandon() {
         try {
+            // A master that may still read "armed" will take the services for ended. Without the reset, that is true
+            // only if none runs.
             if (isOpen && (!publisher.hasPromisedReset() || services.mayRun().isEmpty())) {
                 publisher.retract();
                 closeWatchdog();

@@ -116,6 +116,8 @@ public final class Lrm implements LrmDaemon {
         if (!(exit instanceof Exit.Running)) {
             return;
         }
+        // The manager is upgraded. The guard protects the services meanwhile, so they can still fail over if the node
+        // dies. An open watchdog of the LRM would reset the node instead, so then the LRM must drain and release.
         if (reason == ExitReason.DETACH && protection.isLeaseOnly() && !prefersRelease()) {
             log.info("the services stay with the guard, which keeps its lease");
             advance(new Exit.Detaching());
@@ -126,7 +128,10 @@ public final class Lrm implements LrmDaemon {
         drain(ExitPlan.of(isRestart ? ExitReason.RESTART : reason, mode, env), isRestart);
     }
 
-    /** A lease that only the LRM can renew would limit the time for its restart. */
+    /**
+     * Too few guards answer, so only this LRM renews the lease. If it detached and its successor were slow, the guard would contain healthy
+     * services. It detaches all the same if it cannot release: without quorum, or while an absent node could get the QDevice's vote.
+     */
     private boolean prefersRelease() {
         try {
             return lease.needsExtension() && env.view().isQuorate() && !authority.canLoseDeviceVote();
@@ -176,6 +181,7 @@ public final class Lrm implements LrmDaemon {
 
     private void queueStops() {
         status.servicesOn(node).forEach((sid, entry) -> {
+            // The master is still asking where such a service runs, and has not given it to this node.
             if (entry.runState != RunState.PROBING) {
                 queue.add(Job.stop(sid));
             }
@@ -363,6 +369,7 @@ public final class Lrm implements LrmDaemon {
     }
 
     private Exit collectLastJobs() {
+        // Too few guards answer. Without an extension, the guard would contain the services while the last job ends.
         if (lease.needsExtension() && !act(Step.RENEW)) {
             log.warn("unable to extend the lease while the last jobs end");
         }
@@ -380,9 +387,11 @@ public final class Lrm implements LrmDaemon {
     }
 
     private Exit awaitPeers() {
+        // If this node powered off first, a slower one would lose quorum, and be reset in the middle of its stops.
         if (!clusterShutdown.isOverdue() && !clusterShutdown.areOthersDone()) {
             return exit;
         }
+        // The release may have failed. An open watchdog would reset the node while it powers off, and it would stay on.
         if (!act(Step.ABANDON)) {
             log.warn("some services have not stopped");
         }
@@ -398,6 +407,8 @@ public final class Lrm implements LrmDaemon {
             log.error("updating service status from manager failed: " + failure.getMessage());
             return false;
         }
+        // An old manager_status has come back, for example from a backup. It may give this node a service that was
+        // moved since, so obeying it would start that service twice.
         if (!reading.isBinding()) {
             if (wasBinding) {
                 log.warn("manager_status is out of date, so no service is started or stopped by it");
@@ -457,6 +468,8 @@ public final class Lrm implements LrmDaemon {
         }
         try {
             publisher.write();
+            // An LRM without its lock or with old files cannot manage its services. If it reported progress, the guard
+            // would renew the lease forever, and no other node could take over a service that has crashed.
             if (state != LrmState.LOST_AGENT_LOCK && !reading.isOutdated()) {
                 lease.reportProgress(status, reading.status().awaitedNodes(leases::currentReportOf));
             }
@@ -477,7 +490,9 @@ public final class Lrm implements LrmDaemon {
             if (hasStatus) {
                 needed = services.blockForeignServices(status);
                 gate.update(status);
-                // Old files have old fencing tokens too, and they stay old if they win the next merge.
+                // The other side had the QDevice's vote, and may have run a service that is paused here. Old files have
+                // old fencing tokens too, and they stay old if they win the next merge. The paused instance would then
+                // continue with an outdated memory, so it is killed.
                 if (gate.isLeftWithOldFiles() && lease.isContained()) {
                     if (killPausedServices()) {
                         log.notice("no paused service continues, because another node may have run it meanwhile");
@@ -495,8 +510,9 @@ public final class Lrm implements LrmDaemon {
             return true;
         }
         try {
-            // Jobs begin on a status that was read after the guard was published, and on homes that are at least as
-            // new.
+            // The master has read "released", and given a service to another node, just before this LRM published its
+            // promise. A status from before that write would still start the service here. So the status is read again,
+            // and the homes of the guests after it.
             if (!read()) {
                 return false;
             }
@@ -591,6 +607,8 @@ public final class Lrm implements LrmDaemon {
             if (stopsServices() && queue.isEmpty()) {
                 services.mayRun().forEach(sid -> queue.add(Job.stop(sid)));
             }
+            // The master's orders may be outdated, so only the stops of a shutdown run. A paused service cannot be
+            // stopped.
             isDone = queue.run(
                     status, job -> stopsServices() && job.uid().isEmpty() && !lease.isContained(), () -> true);
             if (!reading.isOutdated()) {

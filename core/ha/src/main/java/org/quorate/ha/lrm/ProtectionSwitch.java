@@ -78,18 +78,24 @@ final class ProtectionSwitch {
     }
 
     private void renewOnce() {
-        // An open watchdog comes first, because it resets the node however the attempt to get a lease ends.
+        // An open watchdog is updated first. If the LRM tried for a lease instead, and that kept failing, the watchdog
+        // would reset a healthy node.
         if (!lock.hasOpenWatchdog()) {
             if (lease.renew()) {
                 return;
             }
         }
+        // The node is back in the cluster, but can get no protection under which its paused services could continue.
+        // They would stay paused, and the master would wait for them. Once they are killed, it can recover them
+        // elsewhere.
         if (guard.isStranded() && env.view().isQuorate()) {
             if (lease.abandon()) {
                 env.log().warn("the node can get neither a lease nor a watchdog, so it gives up its services");
             }
         }
         lock.renew();
+        // The watchdog is updated now, so the lease can begin or end without a moment in which nothing protects the
+        // services.
         try {
             if (lease.renew()) {
                 lock.yieldToLease();
@@ -103,8 +109,7 @@ final class ProtectionSwitch {
 
     /** Tells the master, and ends the protection. Returns false if that is not safe yet. */
     boolean release() {
-        // In a change from the lease to the lock, the watchdog may be all that still ends the services. So it is closed
-        // last.
+        // If the lease cannot end, the LRM goes on. A node that is changing to the lock then still needs its watchdog.
         if (!lease.release()) {
             return false;
         }
@@ -126,19 +131,28 @@ final class ProtectionSwitch {
 
     /** Gives the guard the services of this status, and returns which jobs may begin by it. */
     Predicate<Job> permitsBy(ManagerStatus status) {
+        // The guard contains only the services that it knows. One that started before it was registered would run on
+        // when the node is cut off, while the master recovers it. A guard that was restarted knows none, whatever was
+        // promised.
         boolean isCovered = guard.protectsServices()
                 ? guard.register(status)
                 : !publisher.intended().isLeased();
-        // A paused service cannot be stopped, and the guard will kill or resume it.
+        // A paused service cannot be stopped, and the guard will kill or resume it. The LRM's own stops have no uid.
+        // They start nothing, so they need no protection.
         return job -> !guard.isContained() && (job.uid().isEmpty() || (isCovered && permits(job, status)));
     }
 
     private boolean permits(Job job, ManagerStatus status) {
         ServiceEntry entry = status.services.get(job.sid());
+        // The job has waited for a worker, and the master has meanwhile withdrawn the order or given the service to
+        // another node.
         boolean isCurrent = entry != null && entry.uid.equals(job.uid()) && entry.node.equals(env.node());
+        // HA is disarmed, and the operator now starts and stops the services by hand. An old order would undo that.
         boolean isSuspended = status.disarm != null
                 && status.disarm.ignoresServices()
                 && !job.state().isMove();
+        // A master that reads "released", or is fencing this node, may start the service elsewhere without waiting for
+        // this start.
         boolean isPromised =
                 publisher.published() != GuardState.RELEASED && status.stateOf(env.node()) != NodeState.FENCE;
         boolean isPermitted =

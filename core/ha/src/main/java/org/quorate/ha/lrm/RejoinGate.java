@@ -124,6 +124,8 @@ final class RejoinGate {
                     .removeIf(peer -> present.stream().anyMatch(other -> isSettledSince(other, peer.sinceMillis)));
         }
         suspicious = !votes.isExclusive() || !isUpToDate || !awaited.isEmpty();
+        // The other side had the QDevice's vote, and may have written successors of this status. So nothing starts by
+        // it even after the wait, until a master here has written a new one.
         if (!isUpToDate && mayHaveOldFiles()) {
             doubtedVersion = status.version;
         }
@@ -138,11 +140,15 @@ final class RejoinGate {
     void notePresentNodes() {
         SortedSet<String> now = new TreeSet<>(env.view().members().keySet());
         now.removeIf(node -> node.equals(env.node()) || !env.view().isPresent(node));
+        // This node was without quorum, and a peer may have gone on with the QDevice's vote. All peers count as newly
+        // joined.
         if (leases.hasDevice() && gaps != authority.gaps()) {
             gaps = authority.gaps();
             suspicious = true;
             present = Set.of();
         }
+        // A node that joins may have recovered this node's services, and then lost its files in the merge. Each join
+        // can change the files again, so all present nodes must check again.
         if (suspicious && !present.containsAll(now)) {
             for (String node : now) {
                 report(node)
@@ -175,11 +181,15 @@ final class RejoinGate {
             peer.leaseSince = leases.guard().map(GuardStatus::now).orElse(Long.MAX_VALUE);
         }
         GuardReport guard = env.store().readLrmStatus(node).guard();
+        // A peer under a lock was reset if its LRM has been silent for this long. A renewal shows that its report is an
+        // old file.
         if (guard == null
                 || guard.lease() == null
                 || !(peer.hadLease || guard.state().isLeased())) {
             return isSilent && !leases.isRenewing(node);
         }
+        // A peer with a lease runs its services without a manager, so silence proves nothing. Only the end of its lease
+        // does.
         boolean isLost = peer.hadLease && guard.state() == GuardState.LEASED && !present.contains(node);
         boolean hasNoGrantor = hasNoGrantor(node, peer);
         return ((isSilent || isLost) && leases.hasExpired(node, guard.lease().votes(), peer.leaseSince))

@@ -94,12 +94,16 @@ final class StatusPublisher {
 
     void write() {
         hasLastWriteSucceeded = false;
+        // The guard has kept the promise of the previous LRM. If the first write said "released", no master could
+        // recover the services of a node that fails during its upgrade.
         if (!hasWritten && lease.protectsServices()) {
             // The guard has kept the promise of the previous LRM.
             intended = lease.leasedState();
         }
         GuardState state = intended;
 
+        // A write that fails may have arrived all the same. Until it has succeeded, the master may read either promise,
+        // so no job relies on one, and a promised reset counts as made.
         if (state != published) {
             published = GuardState.RELEASED;
         }
@@ -120,7 +124,8 @@ final class StatusPublisher {
         env.store().writeLrmStatus(env.node(), status.apply(report));
         hasWritten = true;
         hasLastWriteSucceeded = true;
-        // A write in a minority with lowered votes never reaches the master of the majority, so it changes no promise.
+        // A write in a minority with lowered votes never reaches the master of the majority. If it counted, the LRM
+        // would close its watchdog while that master still reads "armed", and recovers the running services.
         boolean changes = state != published || (promisedReset && state != GuardState.ARMED);
         if (changes && authority.isHeld(env.view().votes())) {
             published = state;
@@ -128,7 +133,10 @@ final class StatusPublisher {
         }
     }
 
-    /** The predecessor's promise is still true, and replacing it would keep the master from recovering the services after the reset. */
+    /**
+     * The previous LRM died with its watchdog open, so the node is about to be reset. If this one replaced "armed" by "released", the
+     * master would have no proof after the reset, and the services would stay down.
+     */
     private boolean isResetPending() {
         if (env.clock().monotonicMillis() - startedAtMillis > HaTimes.RESET_BOUND) {
             return false;
@@ -165,7 +173,11 @@ final class StatusPublisher {
         return current;
     }
 
-    /** Returns the votes, if this partition may renew the published promise. */
+    /**
+     * Returns the votes, if this partition may renew the published promise. An operator has lowered the expected votes on a node that is
+     * cut off. If that node went on renewing, it would still run the services that the real majority recovers. A promise that allows no
+     * takeover, as with {@code two_node}, needs no majority.
+     */
     VoteStatus requireAuthority() {
         VoteStatus votes = env.view().votes();
         boolean needsNoMajority =
@@ -177,7 +189,10 @@ final class StatusPublisher {
         return votes;
     }
 
-    /** Throws if services run, and a master may never learn that they have lost their protection. */
+    /**
+     * Throws if services run, and a master may never learn that they have lost their protection. An absent node could later get the
+     * QDevice's vote. It would read the old promise in its own files, and start the services that still run here.
+     */
     void requireLastingRelease() {
         require(
                 !authority.canLoseDeviceVote() || services.mayRun().isEmpty(),
