@@ -31,7 +31,8 @@ final class StoredRecordingsTest {
         "3, e3458d7/icmp-eviction.rec, node 3 is gone: its machine refuses packets",
         "9, 2fd675ec/reload.rec, reload",
         "9, 5ef074ef/writes-and-crash.rec, Members left: 3",
-        "2.12, 2c45e39f/writes-and-crash.rec, Members left: 3"
+        "2.12, 2c45e39f/writes-and-crash.rec, Members left: 3",
+        "2.13, 957c6695/replayed-packets.rec, Members joined: 3 left: 3"
     })
     void theLayoutOfAReleaseReplaysBitForBit(String layout, String name, String event) {
         Path file = STORED.resolve(name);
