@@ -132,6 +132,9 @@ final class Fencing {
     }
 
     private boolean takeLock(String node) {
+        if (env.policy().demandsProof() && judge.hasAgentLockExpired(node)) {
+            env.locks().remove(Locks.agent(node));
+        }
         if (env.locks().take(Locks.agent(node)) != Locks.Outcome.REFUSED) {
             return true;
         }

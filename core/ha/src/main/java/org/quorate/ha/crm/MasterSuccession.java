@@ -109,15 +109,22 @@ final class MasterSuccession {
         }
     }
 
+    /**
+     * A node that rejoins has quorum a moment before its file system lists the others. If it took the master for lost, it would depose
+     * a working one, and every wait for a proof would begin again. So a master whose guard answers gets the time of a straggler.
+     */
+    private boolean hasLeft(String master) {
+        return !env.view().isPresent(master) && (!leases.isHeard(master) || authority.isAbsentFor(master, 0));
+    }
+
     private boolean isDue() {
         ManagerStatus status = env.store().readManagerStatus();
         // The term names a new master before its first status does.
         String master = env.store().readTermHolder().orElse(env.node());
         LockWatch.Sighting lock = observeLockAndRing();
         long now = env.clock().monotonicMillis();
-        boolean isLost = master.equals(env.node())
-                || !env.view().isPresent(master)
-                || now - lock.sinceMillis() >= silenceMillis(lock);
+        boolean isLost =
+                master.equals(env.node()) || hasLeft(master) || now - lock.sinceMillis() >= silenceMillis(lock);
         if (!isLost || lock.stamp().isEmpty() || !status.isMasterReplaceable()) {
             lostSince = Long.MAX_VALUE;
             return false;

@@ -399,7 +399,7 @@ public final class LeaseMode {
             return false;
         }
         long after = Math.max(since, extension.end());
-        if (guard.votes().equals(votes) && guard.expiredAt().getOrDefault(id.getAsInt(), -1L) > after) {
+        if (expiredAtByHeartbeats(guard, id.getAsInt(), votes) > after) {
             // The guard's answer may be newer than the report, and an old status may have hidden the fence request.
             return leaseOf(node).equals(rereadLease(node));
         }
@@ -409,6 +409,23 @@ public final class LeaseMode {
                 .filter(counted -> fileExpiryProof.proveExpiry(
                         id.getAsInt(), counted, observationsSince(Long.MIN_VALUE), after, now))
                 .isPresent();
+    }
+
+    /**
+     * Returns when a majority of these votes had last granted the node no lease, or -1. A node that was removed by hand never learns the
+     * new votes, and a majority of those may lack the guard that renews its lease. All remaining guards must then agree.
+     */
+    private static long expiredAtByHeartbeats(GuardStatus own, int id, String votes) {
+        if (own.votes().equals(votes)) {
+            return own.expiredAt().getOrDefault(id, -1L);
+        }
+        List<Integer> remaining = Roster.ofVotes(own.votes()).stream()
+                .flatMap(present -> present.members().stream())
+                .map(Roster.Member::id)
+                .toList();
+        return Roster.ofVotes(votes).filter(old -> old.isMajority(remaining)).isPresent()
+                ? own.peers().removedExpiredAt().getOrDefault(id, -1L)
+                : -1;
     }
 
     /** Returns whether the LRMs of a majority have just written that the node has long been without a lease. Any daemon can tell that. */

@@ -81,6 +81,15 @@ public final class TakeoverJudge {
         return lease != null && leases.hasExpired(node, lease.votes(), lease.since());
     }
 
+    /**
+     * Returns whether this CRM has seen the node's agent lock unchanged for its whole lifetime. The file system can take two minutes
+     * longer: a node that rejoins counts the age of each lock from its return, and the node with the lowest id decides about expiries.
+     */
+    public boolean hasAgentLockExpired(String node) {
+        LockWatch.Sighting lock = locks.observe(Locks.agent(node));
+        return lock.stamp().isPresent() && env.clock().monotonicMillis() - lock.sinceMillis() >= HaTimes.LOCK_LIFETIME;
+    }
+
     /** Takes note that the request to fence the node has ended. */
     public void requestEnded(String node) {
         lockAtRequest.remove(node);

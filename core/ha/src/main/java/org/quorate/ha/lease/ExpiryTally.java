@@ -21,6 +21,7 @@ final class ExpiryTally {
     private final NavigableMap<Long, Map<Integer, Set<Integer>>> voters = new TreeMap<>();
 
     private final SortedMap<Integer, Long> expiredAt = new TreeMap<>();
+    private final SortedMap<Integer, Long> removedExpiredAt = new TreeMap<>();
 
     /** Opens the tally for a request, with the nodes that have no lease from this guard itself. */
     void open(long sentAt, int self, Set<Integer> expired, Roster roster) {
@@ -50,6 +51,11 @@ final class ExpiryTally {
             if (ofNode.add(voter) && roster.isMajority(ofNode)) {
                 expiredAt.merge(node, sentAt, Math::max);
             }
+            // Node 4 of 4 is removed, and goes on counting by the old votes. Nodes 1 and 2 are now a majority, but
+            // node 3 alone could keep its lease alive.
+            if (!roster.has(node) && ofNode.size() == roster.members().size()) {
+                removedExpiredAt.merge(node, sentAt, Math::max);
+            }
         }
     }
 
@@ -57,10 +63,16 @@ final class ExpiryTally {
     void forgetRoster() {
         voters.clear();
         expiredAt.clear();
+        removedExpiredAt.clear();
     }
 
     /** Returns the latest such moment for each node that has one. */
     SortedMap<Integer, Long> expiredAt() {
         return new TreeMap<>(expiredAt);
+    }
+
+    /** Returns for each former member the latest moment at which none of the present members had granted it a lease. */
+    SortedMap<Integer, Long> removedExpiredAt() {
+        return new TreeMap<>(removedExpiredAt);
     }
 }

@@ -566,7 +566,12 @@ public final class Guard {
                     Collections.emptySortedSet(),
                     Collections.emptySortedMap(),
                     new GuardStatus.Peers(
-                            managers.newest(), Set.of(), Set.of(), Set.of(), Collections.emptySortedMap()));
+                            managers.newest(),
+                            Set.of(),
+                            Set.of(),
+                            Set.of(),
+                            Collections.emptySortedMap(),
+                            Collections.emptySortedMap()));
         }
         GuardConfig config = exchange.config();
         return new GuardStatus(

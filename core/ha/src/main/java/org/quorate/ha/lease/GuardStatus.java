@@ -43,15 +43,22 @@ public record GuardStatus(
      * @param remembering the nodes, this one included, that answer and have lost no version that matters by a start
      * @param holders the peers that have asked this guard for a lease that still lasts
      * @param grantEnds for each peer, the time from which it has had no lease from this guard
+     * @param removedExpiredAt for each former member, the latest time at which it had no lease from any node of {@code votes}
      */
     public record Peers(
             StatusVersion newest,
             Set<Integer> informing,
             Set<Integer> remembering,
             Set<Integer> holders,
-            SortedMap<Integer, Long> grantEnds) {
-        public static final Peers UNKNOWN =
-                new Peers(StatusVersion.NONE, Set.of(), Set.of(), Set.of(), Collections.emptySortedMap());
+            SortedMap<Integer, Long> grantEnds,
+            SortedMap<Integer, Long> removedExpiredAt) {
+        public static final Peers UNKNOWN = new Peers(
+                StatusVersion.NONE,
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                Collections.emptySortedMap(),
+                Collections.emptySortedMap());
     }
 
     /** What the guard does with the services. */

@@ -282,6 +282,10 @@ public final class LeaseCodec {
             writeList(out, peers.remembering(), DataOutputStream::writeInt);
             writeList(out, peers.holders(), DataOutputStream::writeInt);
             writeTimes(out, peers.grantEnds());
+            if (!peers.removedExpiredAt().isEmpty()) {
+                out.write(ADDENDUM);
+                writeTimes(out, peers.removedExpiredAt());
+            }
         }
     }
 
@@ -304,7 +308,12 @@ public final class LeaseCodec {
                 readTimes(in),
                 follows(in, ADDENDUM)
                         ? new GuardStatus.Peers(
-                                readVersion(in), readNodes(in), readNodes(in), readNodes(in), readTimes(in))
+                                readVersion(in),
+                                readNodes(in),
+                                readNodes(in),
+                                readNodes(in),
+                                readTimes(in),
+                                follows(in, ADDENDUM) ? readTimes(in) : new TreeMap<>())
                         : GuardStatus.Peers.UNKNOWN);
     }
 

@@ -190,6 +190,7 @@ final class LeaseExchange {
                 news.keySet(),
                 remembering,
                 grantor.holders(now),
-                grantor.ends(config.roster(), config.self()));
+                grantor.ends(config.roster(), config.self()),
+                tally.removedExpiredAt());
     }
 }

@@ -97,17 +97,18 @@ final class LeaseGrantor {
         quietUntil = Math.max(quietUntil, until);
     }
 
-    /** Returns for how long each of the other nodes has been without a lease from this guard. */
+    /**
+     * Returns for how long each of the other nodes has been without a lease from this guard. That includes former members, as far as they
+     * fit into a reply, because a node that was removed while it ran services has had a lease too.
+     */
     SortedMap<Integer, Long> expired(Roster roster, int self, long now) {
         SortedMap<Integer, Long> expired = new TreeMap<>();
-        for (Roster.Member member : roster.members()) {
-            if (member.id() != self) {
-                long end = endOf(of(member.id()));
-                if (now > end) {
-                    expired.put(member.id(), now - end);
-                }
+        SortedMap<Integer, Long> ends = ends(roster, self);
+        ends.forEach((node, end) -> {
+            if (now > end && (ends.size() < Roster.MAX_MEMBERS || roster.has(node))) {
+                expired.put(node, now - end);
             }
-        }
+        });
         return expired;
     }
 

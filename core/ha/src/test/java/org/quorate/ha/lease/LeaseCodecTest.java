@@ -108,7 +108,12 @@ class LeaseCodecTest {
                         "01 0a 03 01 00000001 0004 766d3a31 00000001 00000002"),
                 new Golden(
                         status(new GuardStatus.Peers(
-                                VERSION, Set.of(6), Set.of(7), Set.of(8), new TreeMap<>(Map.of(9, 10L)))),
+                                VERSION,
+                                Set.of(6),
+                                Set.of(7),
+                                Set.of(8),
+                                new TreeMap<>(Map.of(9, 10L)),
+                                new TreeMap<>())),
                         STATUS_BYTES + "02" + VERSION_BYTES + "00000001 00000006 00000001 00000007 00000001 00000008"
                                 + "00000001 00000009 000000000000000a"),
                 new Golden(
@@ -119,6 +124,11 @@ class LeaseCodecTest {
                                 new TreeMap<>(Map.of(9, 10L)))),
                         HANDOVER_BYTES + "02 0000000000000023" + VERSION_BYTES + "03 01 00000000 00000000"
                                 + "00000001 00000009 000000000000000a"),
+                new Golden(
+                        status(new GuardStatus.Peers(
+                                VERSION, Set.of(), Set.of(), Set.of(), new TreeMap<>(), new TreeMap<>(Map.of(4, 11L)))),
+                        STATUS_BYTES + "02" + VERSION_BYTES + "00000000 00000000 00000000 00000000"
+                                + "02 00000001 00000004 000000000000000b"),
                 new Golden(new GuardRequest.Discard(), "01 10 00000000 04"),
                 new Golden(
                         new GuardRequest.Update(List.of(SERVICES.getFirst().with(OnIsolation.AUTO))),

@@ -89,6 +89,7 @@ final class RandomMessages {
                         new TreeSet<>(some(random::nextInt)),
                         new TreeSet<>(some(random::nextInt)),
                         new TreeSet<>(some(random::nextInt)),
+                        times(),
                         times()));
     }
 

@@ -29,6 +29,20 @@ final class DifferentialTest {
             duration 200s
             """;
 
+    private static final String FOUR_NODES = """
+            nodes 4
+            crypto none none
+            totem config_version: 1
+            ha leases
+            ha locks wall-clock
+            ha shutdown migrate
+            service vm:101 on 4 unpausable
+            service vm:102 on 1 on-isolation kill
+            service vm:103 on 3 unmanaged
+            seed 66762824
+            duration 190s
+            """;
+
     private static String scriptOf(UnsafeSchedule kind) throws IOException {
         return Files.readString(Path.of(
                 "src/test/resources/unsafe-schedules",
@@ -73,6 +87,23 @@ final class DifferentialTest {
                         at 123s heal
                         duration 180s
                         """).exception()).isEmpty();
+    }
+
+    /** Without the manager of node 3, only its guard can complete a majority of the four votes by which node 4 counts. */
+    @Test
+    void theGuestOfARemovedNodeIsRecoveredWhileAnotherManagerIsDown() {
+        assertThat(HaScripts.compare(FOUR_NODES + "at 41s delnode 4 by-hand\nat 60s ha 3 killed\n")
+                        .exception())
+                .isEmpty();
+    }
+
+    /** Node 4 has changed to a lock. Node 1 has never seen that lock, so as master or as its timekeeper it would begin the wait again. */
+    @Test
+    void aNodeThatRejoinsDelaysNoRecovery() {
+        String script = FOUR_NODES + "at 46331ms delnode 4 by-hand\nat 80944ms partition 1 | 2,3,4\nat 148495ms heal\n";
+
+        assertThat(HaScripts.compare(script).exception()).isEmpty();
+        assertThat(HaScripts.notes(script)).noneMatch(note -> note.contains("replacing the master"));
     }
 
     @ParameterizedTest

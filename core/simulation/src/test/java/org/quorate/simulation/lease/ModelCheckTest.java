@@ -20,7 +20,8 @@ class ModelCheckTest {
     }
 
     static Stream<String> models() {
-        return ShardPart.of(Stream.of("lease.pml", "status-version.pml", "guard-memory.pml", "master-term.pml"));
+        return ShardPart.of(Stream.of(
+                "lease.pml", "status-version.pml", "guard-memory.pml", "master-term.pml", "removed-node.pml"));
     }
 
     @ParameterizedTest
@@ -62,7 +63,11 @@ class ModelCheckTest {
                 Arguments.of("guard-memory.pml", "BREAK_MUTUAL_NEWS"),
                 Arguments.of("guard-memory.pml", "SHOW_START"),
                 Arguments.of("master-term.pml", "BREAK_DELETE_DRAFTS"),
-                Arguments.of("master-term.pml", "BREAK_DRAFT_FIRST")));
+                Arguments.of("master-term.pml", "BREAK_DRAFT_FIRST"),
+                Arguments.of("removed-node.pml", "BREAK_OLD_VOTES"),
+                Arguments.of("removed-node.pml", "BREAK_RECORD"),
+                Arguments.of("removed-node.pml", "BREAK_SILENT_GUARD"),
+                Arguments.of("removed-node.pml", "SHOW_TAKEOVER")));
     }
 
     /** A {@code SHOW_} switch breaks no rule. It shows that the model is not safe merely because nothing ever happens. */
