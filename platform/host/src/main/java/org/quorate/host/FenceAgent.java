@@ -136,7 +136,7 @@ public final class FenceAgent {
     }
 
     /** Returns how long the action {@code off} may take, which is longer than the agent's own wait for the power. */
-    Duration offTimeout() {
+    public Duration offTimeout() {
         String seconds = parameters.getOrDefault("power_timeout", name().equals(AZURE) ? AZURE_POWER_TIMEOUT : "");
         Duration needed = seconds.matches("\\d{1,3}") ? LOGIN_TIME.plusSeconds(Long.parseLong(seconds)) : TIMEOUT;
         return needed.compareTo(TIMEOUT) > 0 ? needed : TIMEOUT;

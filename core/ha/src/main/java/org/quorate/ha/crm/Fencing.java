@@ -57,16 +57,6 @@ final class Fencing {
                         && judge.hasLeaseExpired(each.getKey()));
     }
 
-    /** Records the answers of the fence devices whose nodes have been fenced otherwise meanwhile. */
-    void collectLateCalls() {
-        power.collectLateCalls();
-    }
-
-    /** Delegates to {@link PowerFencing#nodesWithLateCalls}. */
-    Set<String> nodesWithLateCalls() {
-        return power.nodesWithLateCalls();
-    }
-
     /**
      * Tries each node that is to be fenced once, and returns whether anything has changed.
      *

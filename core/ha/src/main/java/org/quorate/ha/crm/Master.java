@@ -56,6 +56,7 @@ final class Master {
     private final ReportWatch watch;
     private final GroupMigration groupMigration;
     private final TakeoverJudge judge;
+    private final PowerFencing power;
     private final Fencing fencing;
     private final LeaseMode leases;
     private final Balancer balancer;
@@ -106,7 +107,8 @@ final class Master {
                 node -> isConfirmedOff(node) || devices.offSince(node).isPresent());
         groupMigration = new GroupMigration(env, status);
         judge = new TakeoverJudge(env, locks, authority, leases);
-        fencing = new Fencing(env, status, judge, new PowerFencing(env, authority, leases, status, devices));
+        power = new PowerFencing(env, authority, leases, status, devices);
+        fencing = new Fencing(env, status, judge, power);
         balancer = new Balancer(env.log());
         scheduler = env.settings().scheduler();
         if (!scheduler.equals("basic")) {
@@ -151,6 +153,7 @@ final class Master {
      */
     void round(long renewedAtMillis, boolean isGuarded) {
         wantsToMoveGuests = false;
+        power.beginRound();
         if (env.policy().demandsProof()) {
             devices.round();
         }
@@ -163,8 +166,7 @@ final class Master {
                 env.policy().checksHostFitness()
                         ? union(status.nodes.keySet(), members.keySet())
                         : status.nodes.keySet());
-        // This includes the round that collects the answer, in which the node may still seem to be present.
-        reports.excludeHosts(fencing.nodesWithLateCalls());
+        reports.excludeHosts(power.runningAgents().keySet());
         nodes.update(members);
         NodeState own = status.stateOf(env.node());
         // Under the safe policy a node can wait in the state fence without being reset, and may be the only one left to
@@ -237,7 +239,7 @@ final class Master {
     /** Carries out the commands and moves the services on. Returns false if the status is not to be written. */
     private boolean manage(Round round, long renewedAtMillis, boolean isGuarded) {
         noteUnprotectedServices(round);
-        fencing.collectLateCalls();
+        power.collectLateCalls();
         CrmCommands commands = new CrmCommands(round);
         if (isGuarded || leases.isOn()) {
             for (String command : takeCommands()) {
@@ -437,6 +439,8 @@ final class Master {
             env.store().keepLastGood(status.version.term());
             updateRelaxation();
             status.fencing = new FencingReport(relaxation, fencing.waiting(), unprobed, !needsWatchdog());
+            status.switchingOff.clear();
+            status.switchingOff.putAll(power.runningAgents());
             if (env.clock().monotonicMillis() - renewedAtMillis > HaTimes.CLIENT_TIMEOUT) {
                 throw new HaException("the round took so long that another node may be master by now");
             }
@@ -451,6 +455,7 @@ final class Master {
         if (rebuild != null) {
             rebuild.statusWritten();
         }
+        power.statusWritten();
     }
 
     private void updateRelaxation() {

@@ -1,5 +1,7 @@
 package org.quorate.ha.crm;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,7 +12,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
@@ -49,6 +50,9 @@ final class PowerFencing {
 
     /** A node's guard answers at once after an outage, but its daemons must first join the ring and synchronize. */
     private static final long REJOIN_MILLIS = 2 * HaTimes.ROUND;
+
+    /** No agent runs for this long, so a larger time in manager_status is damage. */
+    private static final long LONGEST_AGENT_MILLIS = 1_200_000;
 
     private static final class Attempt {
         long notBefore;
@@ -98,6 +102,12 @@ final class PowerFencing {
     private final Map<String, Attempt> attempts = new HashMap<>();
     private final List<LateCall> lateCalls = new ArrayList<>();
 
+    /** The agents that this round has decided to run. They begin once manager_status names them. */
+    private final Map<String, Level> announced = new HashMap<>();
+
+    /** When the agents of earlier masters end at the latest. Their answers never reach this master. */
+    private final Map<String, Long> inheritedUntil = new HashMap<>();
+
     PowerFencing(
             HaEnvironment env,
             PartitionAuthority authority,
@@ -109,28 +119,67 @@ final class PowerFencing {
         this.env = env;
         this.authority = authority;
         this.leases = leases;
+        long now = env.clock().monotonicMillis();
+        status.switchingOff.forEach(
+                (node, millis) -> inheritedUntil.put(node, now + Math.clamp(millis, 0, LONGEST_AGENT_MILLIS)));
     }
 
-    /** Returns whether an agent runs for the node, which must not be given its services back meanwhile. */
+    /** Drops the decisions of a round that has failed before its write, because their nodes may be back by now. */
+    void beginRound() {
+        announced.clear();
+    }
+
+    /**
+     * Returns the nodes that an agent may still switch off, with the most milliseconds that this can take. A slow device acts after its
+     * node has been fenced otherwise, and has returned. Any service that the node got meanwhile would lose its power.
+     */
+    Map<String, Long> runningAgents() {
+        long now = env.clock().monotonicMillis();
+        inheritedUntil.values().removeIf(until -> until <= now);
+        Map<String, Long> running = new HashMap<>(inheritedUntil);
+        running.replaceAll((_, until) -> until - now);
+        List<Level> levels = new ArrayList<>(announced.values());
+        for (Attempt attempt : attempts.values()) {
+            if (attempt.call != null && !attempt.call.hasEnded()) {
+                levels.add(attempt.call.level());
+            }
+        }
+        // A node that has just lost its power still seems present in the round that collects the answer.
+        lateCalls.stream().filter(late -> !late.isReported).forEach(late -> levels.add(late.call.level()));
+        for (Level level : levels) {
+            level.devices()
+                    .forEach(device -> running.merge(level.node(), env.machine().switchOffMillis(device), Math::max));
+        }
+        return running;
+    }
+
+    /**
+     * Begins the agents that the status has just named. If they began before the write, a master that is deposed in between would leave
+     * an agent of which its successor knows nothing.
+     */
+    void statusWritten() {
+        announced.forEach((node, level) -> {
+            // The write may have waited for the very membership in which the node is back.
+            env.view().refresh();
+            var _ = leases.query();
+            if (!env.view().isPresent(node) && !mayBeAlive(node)) {
+                requireNonNull(attempts.get(node)).call = FenceLevelAction.begin(env, level, this::switchOff);
+            }
+        });
+    }
+
+    /** Returns whether an agent may still switch the node off, which must not be given its services back meanwhile. */
     boolean isBusyWith(String node) {
-        Attempt attempt = attempts.get(node);
-        return attempt != null && attempt.call != null && !attempt.call.hasEnded();
+        return runningAgents().containsKey(node);
     }
 
     /** Starts no further agent for this request. One that runs already still switches the node off. */
     void requestEnded(String node) {
+        announced.remove(node);
         Attempt attempt = attempts.remove(node);
         if (attempt != null && attempt.call != null) {
             lateCalls.add(new LateCall(attempt.call));
         }
-    }
-
-    /** Returns the nodes that an agent may still switch off, although their fence request has ended. */
-    Set<String> nodesWithLateCalls() {
-        return lateCalls.stream()
-                .filter(late -> !late.isReported)
-                .map(late -> late.node)
-                .collect(Collectors.toSet());
     }
 
     /** Reports the late answers, and confirms those whose nodes have not returned meanwhile. */
@@ -225,7 +274,8 @@ final class PowerFencing {
             return attempt.hasFailed ? FenceWait.POWER_FAILED : FenceWait.POWER;
         }
         if (levels.isEmpty() || env.view().isPresent(node) || mayBeAlive(node)) {
-            return wait;
+            // A node that is back waits only for an earlier agent, so the operator has nothing to confirm.
+            return env.view().isPresent(node) && isBusyWith(node) ? FenceWait.POWER : wait;
         }
         VoteStatus votes = env.view().votes();
         boolean isDuel =
@@ -259,7 +309,7 @@ final class PowerFencing {
                     .filter(Predicate.not(attempt.failed::contains))
                     .findFirst()
                     .orElse(levels.getFirst());
-            attempt.call = FenceLevelAction.begin(env, level, this::switchOff);
+            announced.put(node, level);
         }
         return attempt.hasFailed ? FenceWait.POWER_FAILED : FenceWait.POWER;
     }

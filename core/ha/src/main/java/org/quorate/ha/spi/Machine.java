@@ -58,6 +58,11 @@ public interface Machine {
         return () -> Optional.of(new PowerOutcome("this machine cannot run fence agents"));
     }
 
+    /** Returns for how many milliseconds an agent that {@link #switchOff} has begun can still cut the power. */
+    default long switchOffMillis(FenceDevice device) {
+        return 0;
+    }
+
     /** Begins to ask for the power of a node. The outcome is empty until the agent has ended. */
     default Supplier<Optional<PowerOutcome>> queryPower(FenceDevice device) {
         return () -> Optional.of(new PowerOutcome("this machine cannot run fence agents"));

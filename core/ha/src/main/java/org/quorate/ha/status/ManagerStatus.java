@@ -36,6 +36,9 @@ public final class ManagerStatus {
 
     public final FenceDeviceStates fenceDevices = new FenceDeviceStates();
 
+    /** The nodes that a fence agent may still switch off, each with the most milliseconds that this can take from the last write. */
+    public final SortedMap<String, Long> switchingOff = new TreeMap<>();
+
     /** Returns a copy that shares nothing changeable with this one. */
     public ManagerStatus copy() {
         ManagerStatus copy = new ManagerStatus();
@@ -50,6 +53,7 @@ public final class ManagerStatus {
         copy.version = version;
         copy.isRebuilding = isRebuilding;
         copy.fenceDevices.putAll(fenceDevices);
+        copy.switchingOff.putAll(switchingOff);
         return copy;
     }
 

@@ -45,6 +45,7 @@ public final class ManagerStatusJson {
             status.version = Json.version(own.path("version"));
             status.isRebuilding = own.path("rebuilding").asInt() != 0;
             status.fenceDevices.read(own);
+            own.path("switching_off").forEachEntry((node, millis) -> status.switchingOff.put(node, millis.asLong()));
         }
         return status;
     }
@@ -143,6 +144,8 @@ public final class ManagerStatusJson {
                 report.put("rebuilding", 1);
             }
             status.fenceDevices.write(report);
+            status.switchingOff.forEach(
+                    (node, millis) -> report.withObjectProperty("switching_off").put(node, millis));
         }
         return root;
     }

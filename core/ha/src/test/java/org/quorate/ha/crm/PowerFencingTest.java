@@ -23,6 +23,7 @@ import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.Machine;
 import org.quorate.ha.spi.Machine.PowerOutcome;
 import org.quorate.ha.status.FenceDeviceState;
+import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.QuorumRelaxation;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.store.PveStore;
@@ -30,6 +31,7 @@ import org.quorate.ha.store.PveStore;
 /** Uses two_node, where only a fence device is a proof. The first master is n1. */
 class PowerFencingTest {
     private static final String VM = "vm:100";
+    private static final int AGENT_SECONDS = 600;
     private static final PowerOutcome SILENT = new PowerOutcome("no answer");
     private static final String BMC = "node: n2\n\tagent fence_ipmilan\n\tparams ip=bmc\n\n";
     private static final String LEFT = "device: n2.left\n\tagent fence_apc\n\twith right\n\n";
@@ -60,9 +62,15 @@ class PowerFencingTest {
 
         @Override
         public Supplier<Optional<PowerOutcome>> switchOff(FenceDevice device) {
+            assertThat(cluster.status().switchingOff).containsKey(device.node());
             switched.add(device.id());
             Supplier<Optional<PowerOutcome>> outcome = queryPower(device);
             return () -> isSwitching ? Optional.empty() : outcome.get();
+        }
+
+        @Override
+        public long switchOffMillis(FenceDevice device) {
+            return AGENT_SECONDS * 1000L;
         }
 
         @Override
@@ -85,25 +93,36 @@ class PowerFencingTest {
         cluster.relaxation = QuorumRelaxation.TWO_NODE;
         for (String node : List.of("n1", "n2")) {
             cluster.node(node).dropCrm();
-            HaEnvironment env = cluster.node(node).environment(GuardLink.NONE);
-            crms.put(
-                    node,
-                    new Crm(new HaEnvironment(
-                            env.policy(),
-                            env.view(),
-                            env.store(),
-                            env.locks(),
-                            env.watchdog(),
-                            env.clock(),
-                            env.log(),
-                            env.random(),
-                            env.guard(),
-                            new Agents(node))));
+            startCrm(node);
         }
         configure(devices);
         cluster.add(VM, home);
         run(60);
         assertThat(cluster.runningOn(VM)).containsExactly(home);
+    }
+
+    private void startCrm(String node) {
+        HaEnvironment env = cluster.node(node).environment(GuardLink.NONE);
+        crms.put(
+                node,
+                new Crm(new HaEnvironment(
+                        env.policy(),
+                        env.view(),
+                        env.store(),
+                        env.locks(),
+                        env.watchdog(),
+                        env.clock(),
+                        env.log(),
+                        env.random(),
+                        env.guard(),
+                        new Agents(node))));
+    }
+
+    private void replaceMaster() {
+        requireNonNull(crms.get("n1")).requestExit();
+        masterRound();
+        startCrm("n1");
+        run(10);
     }
 
     private void configure(String devices) {
@@ -226,6 +245,56 @@ class PowerFencingTest {
         assertRecoveredOn("n1");
         assertThat(cluster.log).anyMatch(line -> line.contains("a fence agent is still switching the node off"));
         isSwitching = false;
+        assertRecoveredOn("n2");
+    }
+
+    /** The second change of master must neither forget the agent nor begin its time again. */
+    @Test
+    void aNewMasterMovesNoServiceToANodeUntilTheAgentOfItsPredecessorHasEnded() {
+        stuck.put("n2", PowerOutcome.ON);
+        confirmOffWhileTheAgentRuns();
+        cluster.write(SectionFormat.RULES.path(), "node-affinity: home\n\tnodes n2\n\tresources " + VM + "\n");
+        replaceMaster();
+        cluster.node("n2").boot();
+        run(AGENT_SECONDS / 2);
+        replaceMaster();
+        run(AGENT_SECONDS / 2 - 60);
+        assertThat(cluster.runningOn(VM)).containsExactly("n1");
+
+        run(180);
+        assertThat(cluster.runningOn(VM)).containsExactly("n2");
+        assertThat(cluster.status().switchingOff).isEmpty();
+    }
+
+    @Test
+    void aNewMasterGivesNoServiceBackUntilTheAgentOfItsPredecessorHasEnded() {
+        stuck.put("n2", PowerOutcome.ON);
+        start("n2", BMC);
+        isSwitching = true;
+        lose("n2");
+        assertWaits();
+        cluster.node("n2").boot();
+        cluster.node("n2").isLrmStalled = true;
+        replaceMaster();
+        assertWaits();
+        assertThat(cluster.status().fencing)
+                .isNotNull()
+                .satisfies(report -> assertThat(report.waiting()).containsEntry("n2", FenceWait.POWER));
+
+        run(200);
+        assertThat(cluster.log).anyMatch(line -> line.contains("is back before it could be fenced"));
+        assertThat(switched).containsExactly("n2");
+    }
+
+    @Test
+    void aNewMasterDoesNotWaitForAnAgentThatHasAnswered() {
+        start("n2", BMC);
+        lose("n2");
+        assertRecoveredOn("n1");
+        replaceMaster();
+        cluster.node("n2").boot();
+        run(60);
+        cluster.store().queueCommand("migrate " + VM + " n2");
         assertRecoveredOn("n2");
     }
 

@@ -10,6 +10,8 @@ import org.quorate.ha.spi.Machine;
 
 /** A physical machine as its daemons see it. The fence devices have a network of their own, which never fails. */
 record SimulatedPower(HaSimulation all, HaMachine machine) implements Machine {
+    private static final int LONGEST_ACTION_MILLIS = 2_000;
+
     @Override
     public String bootId() {
         return machine.bootId();
@@ -34,6 +36,11 @@ record SimulatedPower(HaSimulation all, HaMachine machine) implements Machine {
     }
 
     @Override
+    public long switchOffMillis(FenceDevice device) {
+        return LONGEST_ACTION_MILLIS;
+    }
+
+    @Override
     public Supplier<Optional<PowerOutcome>> queryPower(FenceDevice device) {
         return runAgent(device, target -> target.hasPower() ? PowerOutcome.ON : PowerOutcome.OFF);
     }
@@ -41,7 +48,7 @@ record SimulatedPower(HaSimulation all, HaMachine machine) implements Machine {
     private Supplier<Optional<PowerOutcome>> runAgent(FenceDevice device, Function<HaMachine, PowerOutcome> action) {
         List<PowerOutcome> outcome = new ArrayList<>();
         HaMachine target = all.machine(device.node());
-        machine.later(machine.between(200, 2_000), () -> {
+        machine.later(machine.between(200, LONGEST_ACTION_MILLIS), () -> {
             PowerOutcome result = target.isFenceDeviceBroken()
                     ? new PowerOutcome("the device does not answer")
                     : action.apply(target);

@@ -103,6 +103,13 @@ public final class LinuxMachine implements Machine {
     }
 
     @Override
+    public long switchOffMillis(FenceDevice device) {
+        return new FenceAgent(FenceAgent.DIRECTORY.resolve(device.agent()), device.parameters())
+                .offTimeout()
+                .toMillis();
+    }
+
+    @Override
     public Supplier<Optional<PowerOutcome>> queryPower(FenceDevice device) {
         return begin(device, agent -> agent.isOn() ? PowerOutcome.ON : PowerOutcome.OFF);
     }
