@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.ha.HaTimes;
+import org.quorate.ha.store.PveStore;
 import org.quorate.simulation.InvariantViolation;
 
 /**
@@ -27,6 +28,11 @@ public final class NoMoreHarmThanProxmox {
     private int lastMasterId;
 
     private long takeoverEndNanos;
+
+    /** The last period in which Quorate had obeyed a command to disarm that Proxmox's master had not yet read. */
+    private long disarmUnreadFromNanos;
+
+    private long disarmUnreadUntilNanos = -1;
 
     private long harms;
 
@@ -111,6 +117,7 @@ public final class NoMoreHarmThanProxmox {
             harmExcuse = hazards().filter(UnsafeSchedule::excusesHarm).findFirst();
         }
 
+        noteUnreadDisarm();
         for (ModelService own : guests) {
             ModelService other = theirs.service(own.id());
             long sinceNanos = Math.max(own.changedNanos(), other.changedNanos());
@@ -119,7 +126,8 @@ public final class NoMoreHarmThanProxmox {
                     && own.host() == null
                     && other.host() != null
                     && other.interruptions() >= own.interruptions()
-                    && ours.nowNanos() - sinceNanos > ROUND_NANOS) {
+                    && ours.nowNanos() - sinceNanos > ROUND_NANOS
+                    && !hasChangedWhileDisarmWasUnread(other)) {
 
                 // What happens later is no excuse.
                 lateExcuse = Optional.of(require(
@@ -128,6 +136,32 @@ public final class NoMoreHarmThanProxmox {
                                 .formatted(own.id(), ours.nowNanos() / SECOND, other.changedNanos() / SECOND)));
             }
         }
+    }
+
+    private void noteUnreadDisarm() {
+        if (ours.operator().hasDisarmed()
+                && shows(ours, PveStore.MANAGER_STATUS, "\"disarm\"")
+                && shows(theirs, PveStore.COMMANDS, "disarm-ha")) {
+            if (disarmUnreadUntilNanos < ours.nowNanos()) {
+                disarmUnreadFromNanos = ours.nowNanos();
+            }
+            disarmUnreadUntilNanos = ours.nowNanos() + SECOND;
+        }
+    }
+
+    private static boolean shows(HaSimulation run, String path, String text) {
+        return run.machines().stream()
+                .filter(HaMachine::hasQuorum)
+                .map(machine -> machine.peek(path))
+                .anyMatch(content -> content != null && content.contains(text));
+    }
+
+    /**
+     * Proxmox's master dies, the operator disarms HA, and a node returns and starts its guest before a new master reads the command.
+     * With another master, the same policy leaves the guest down. The model disarm-race.pml shows that no design matches both.
+     */
+    private boolean hasChangedWhileDisarmWasUnread(ModelService guest) {
+        return guest.changedNanos() >= disarmUnreadFromNanos && guest.changedNanos() <= disarmUnreadUntilNanos;
     }
 
     /** Returns whether more time could change the verdict. */

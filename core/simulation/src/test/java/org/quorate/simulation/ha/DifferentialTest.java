@@ -170,6 +170,30 @@ final class DifferentialTest {
         assertThat(restartNanos(ours)).isLessThan(restartNanos(theirs) - 60 * HaSimulation.SECOND);
     }
 
+    /** These are the two outcomes of disarm-race.pml. Proxmox's policy elects node 1 with this seed. */
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, false"})
+    void aGuestThatDiesBeforeADisarmReturnsUnderProxmoxOnlyIfItsNodeWasTheMaster(int node, boolean returns) {
+        String script = """
+                crypto none none
+                totem config_version: 1
+                ha leases
+                ha shutdown migrate
+                service vm:101 on %1$d
+                service vm:103 on 3
+                seed 970020001
+                at 48829ms kill %1$d
+                at 52078ms disarm freeze
+                at 62142ms start %1$d
+                duration 200s
+                """.formatted(node);
+
+        HaSimulation theirs = HaScripts.run(script.replace("ha leases", "ha proxmox"));
+        assertThat(theirs.service("vm:101").nodeId().isPresent()).isEqualTo(returns);
+        assertThat(HaScripts.run(script).service("vm:101").nodeId()).isEmpty();
+        assertThat(HaScripts.compare(script).exception()).isEmpty();
+    }
+
     private static long restartNanos(HaSimulation run) {
         return run.service("vm:100").history().get(2).fromNanos();
     }

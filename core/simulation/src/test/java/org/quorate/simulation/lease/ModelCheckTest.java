@@ -21,7 +21,12 @@ class ModelCheckTest {
 
     static Stream<String> models() {
         return ShardPart.of(Stream.of(
-                "lease.pml", "status-version.pml", "guard-memory.pml", "master-term.pml", "removed-node.pml"));
+                "lease.pml",
+                "status-version.pml",
+                "guard-memory.pml",
+                "master-term.pml",
+                "removed-node.pml",
+                "disarm-race.pml"));
     }
 
     @ParameterizedTest
@@ -67,7 +72,10 @@ class ModelCheckTest {
                 Arguments.of("removed-node.pml", "BREAK_OLD_VOTES"),
                 Arguments.of("removed-node.pml", "BREAK_RECORD"),
                 Arguments.of("removed-node.pml", "BREAK_SILENT_GUARD"),
-                Arguments.of("removed-node.pml", "SHOW_TAKEOVER")));
+                Arguments.of("removed-node.pml", "SHOW_TAKEOVER"),
+                Arguments.of("disarm-race.pml", "BREAK_PROTECT_FIRST"),
+                Arguments.of("disarm-race.pml", "SHOW_DEAD_MASTER"),
+                Arguments.of("disarm-race.pml", "SHOW_SURVIVING_MASTER")));
     }
 
     /** A {@code SHOW_} switch breaks no rule. It shows that the model is not safe merely because nothing ever happens. */
