@@ -166,7 +166,10 @@ public final class Crm {
         }
     }
 
-    /** Without resources the daemons exit, and nobody would notice that a node has returned. All confirmations end then. */
+    /**
+     * Ends the confirmations of nodes that are back, or the next cut would release their services at once. Without resources the daemons
+     * exit, and nobody would notice that a node has returned. All confirmations end then.
+     */
     private void endConfirmations(SortedMap<String, Boolean> members) {
         SortedSet<String> ending = new TreeSet<>(env.store().readConfirmations().keySet());
         if (!ending.isEmpty() && !env.store().readResources().bySid().isEmpty()) {
@@ -185,6 +188,8 @@ public final class Crm {
             if (found.isBinding()) {
                 authority.noteBindingStatus();
             }
+            // A node that is about to be reset must not become master, because the cluster would lose its master again
+            // in the middle of the recovery.
             if (!env.view().isQuorate()
                     || !refreshed
                     || (found.isBinding() && status.hasServiceInFence(env.node()) && expectsReset())) {
@@ -198,6 +203,10 @@ public final class Crm {
         }
     }
 
+    /**
+     * A node with a lease, or without an open watchdog, is not reset by a fence request. It may be the only one left that can become master
+     * and withdraw that request.
+     */
     private boolean expectsReset() {
         GuardReport guard = env.policy().demandsProof()
                 ? env.store().readLrmStatus(env.node()).guard()
@@ -208,6 +217,7 @@ public final class Crm {
 
     private Demand demandWithoutResources(ManagerStatus status) {
         String recorded = status.masterNode;
+        // Without resources, another CRM would take the lock and open a watchdog only to find nothing to do.
         if (state != State.MASTER && recorded != null && !recorded.equals(env.node()) && status.isOnline(recorded)) {
             return Demand.OTHER_MASTER;
         }
@@ -229,6 +239,8 @@ public final class Crm {
         if (demand != Demand.WORK && demand != Demand.CLEANUP) {
             enter(State.WAIT_FOR_QUORUM);
         } else if (env.policy().guardsEveryRound() && (exitRequested || !canBeMaster())) {
+            // A CRM that is about to exit, or that could not recover guests, would only keep the lock from one that
+            // can.
             enter(State.SLAVE);
         } else {
             succession.removeLockOfLostMaster();
@@ -263,6 +275,8 @@ public final class Crm {
     private void becomeMaster() {
         try {
             openWatchdogIfNeeded();
+            // The claim precedes the read of the status. A predecessor that was paused could otherwise write once more,
+            // and give a service to a node of which this master knows nothing.
             if (env.policy().hasTerms()) {
                 env.store()
                         .claimTerm(
@@ -283,14 +297,16 @@ public final class Crm {
 
     private void stayMaster(boolean refreshed) {
         Locks.Outcome outcome = lock.take();
-        // If the lock was free in between, another master may have outdated what this one remembers.
+        // If the lock was free in between, another master may have moved services. This one works from memory, and
+        // would write their old places back.
         if (outcome == Locks.Outcome.REFUSED
                 || (outcome == Locks.Outcome.ACQUIRED && !env.policy().trustsLocks())) {
             enter(State.LOST_MANAGER_LOCK);
             return;
         }
         try {
-            // The write of the status checks the term again, but by then the round has acted.
+            // A successor has replaced this master while it was paused. The write of the status checks the term again,
+            // but by then the round has taken the operator's commands, which would be lost.
             if (env.policy().hasTerms() && !env.store().holdsTerm()) {
                 throw new HaException("another CRM has ended its term");
             }
@@ -316,6 +332,8 @@ public final class Crm {
     }
 
     private void openWatchdogIfNeeded() {
+        // With leases, the term stops a former master. A watchdog would only reset its node, and the services there, in
+        // an outage that the lease tolerates.
         if (master == null ? leases.isOn() : !master.needsWatchdog()) {
             lock.closeWatchdog();
             return;
@@ -323,12 +341,13 @@ public final class Crm {
         if (lock.hasOpenWatchdog()) {
             return;
         }
+        // The operator has been told that no watchdog is open, and may cut the network now.
         if (!disarmed && isRecordedAsDisarmed()) {
             log.info("taking over as disarmed master, skipping watchdog");
             disarmed = true;
         }
-        // Under the safe policy, no round that can assign services runs without the watchdog, not even the one that
-        // arms HA again.
+        // The round that arms HA again can already assign services. A master that hung in it without a watchdog could
+        // go on after its successor has taken over.
         if (!disarmed || (env.policy().guardsEveryRound() && (env.store().hasCommands() || !isRecordedAsDisarmed()))) {
             lock.openWatchdog();
         }
@@ -375,7 +394,8 @@ public final class Crm {
     private void manage(Master present) {
         try {
             if (env.policy().demandsProof()) {
-                // Taking the lock may have waited for a new membership, or for the files of other nodes.
+                // Taking the lock may have waited for a new membership, or for the files of other nodes. With the
+                // earlier view, the master would fence a node that is back, or place services on one that has left.
                 env.view().refresh();
             }
             present.round(

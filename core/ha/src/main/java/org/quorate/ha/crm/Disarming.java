@@ -69,11 +69,12 @@ final class Disarming {
             log.info("service '" + sid + "': updating node '" + entry.node + "' => '" + home
                     + "' (changed while disarmed)");
             entry.node = home;
-            // The file may have moved without its guest.
+            // The file may have moved without its guest, which its new node would then start a second time.
             status.isRebuilding |= round.env.policy().followsGuestFile();
         }
         if (round.env.policy().tracksRunState()) {
-            // Nothing that an LRM reported before says anything about what the operator did meanwhile.
+            // The operator may have started the guest by hand meanwhile. If an earlier report still cleared it, the
+            // loss of its node would release it without a proof.
             entry.runState = RunState.UNKNOWN;
             entry.running = false;
             entry.uid = Round.newUid(round.env);
@@ -121,7 +122,10 @@ final class Disarming {
         return allReleased || disarm.complete();
     }
 
-    /** An LRM reports the mode {@code disarm} as soon as it knows of the request, and not at all in maintenance. Its guard says more. */
+    /**
+     * An LRM reports the mode {@code disarm} as soon as it knows of the request, and not at all in maintenance. If the master went by that,
+     * the operator could cut the network while a watchdog is still open.
+     */
     private boolean hasReleased(String node) {
         GuardReport guard =
                 round.env.policy().demandsProof() ? round.reports.of(node).guard() : null;

@@ -20,7 +20,10 @@ import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.QuorumRelaxation;
 
-/** Asks the fence devices for the power of their nodes. A device is used and believed only after it has reported its running node as on. */
+/**
+ * Asks the fence devices for the power of their nodes. A device is used and believed only after it has reported its running node as on. One
+ * that points at an unused outlet always says "off", and would release services that still run.
+ */
 final class FenceDeviceMonitor {
     static final long RETEST_MILLIS = 600_000;
     static final long RETRY_MILLIS = 60_000;
@@ -80,7 +83,10 @@ final class FenceDeviceMonitor {
         return env.view().isPresent(node) || leases.isHeard(node);
     }
 
-    /** Returns the timestamp of the node's lrm_status, if a trusted level has reported it as off and it has not been back since. */
+    /**
+     * Returns the timestamp of the node's lrm_status, if a trusted level has reported it as off and it has not been back since. A node that
+     * has written since the query has been switched on again, and may run services behind a cut.
+     */
     OptionalLong offSince(String node) {
         return trustedLevels(node).stream()
                 .map(ended::get)
@@ -141,7 +147,10 @@ final class FenceDeviceMonitor {
         return last == null ? Long.MIN_VALUE : last.call().beganAtMillis();
     }
 
-    /** Nothing shows which of two copies is right, unless one is left over from a former member. */
+    /**
+     * A section that was copied for a second node passes its test, but would switch off the first node, and release the services of the
+     * second. Nothing shows which copy is right, unless one is left over from a former member.
+     */
     private boolean refuseDuplicates(Level level) {
         List<FenceDevice> copies = level.devices().stream()
                 .filter(device -> env.view().members().keySet().stream()

@@ -10,7 +10,8 @@ import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.Machine.PowerOutcome;
 
 /**
- * One action on all devices of a level at the same time. Answers from different times would not show that the node has lost its power.
+ * One action on all devices of a level at the same time. A node with two power supplies survives if one outlet is back on before the other
+ * is off, so answers from different times prove nothing.
  *
  * @param lrmTimestamp that of the node's lrm_status before the agents ran; another one shows that the node has been back
  */

@@ -79,9 +79,13 @@ final class Fencing {
             if (fenced.containsKey(node)) {
                 continue;
             }
+            // With two_node, the peer has no service to recover, but is about to switch this node off for those that
+            // run here. This node must be first.
             if (power.isFenceRacePeer(node, round.reports.of(node))) {
                 changed |= fence(round, node, asOfMillis);
             } else if (status.stateOf(node) == NodeState.FENCE) {
+                // The services were removed during the fencing. The node would otherwise stay in that state, and never
+                // get one again.
                 env.log().notice("node '" + node + "' in fence state but no services to-fence! admin interference?!");
                 changed |= fence(round, node, asOfMillis);
             } else {
@@ -100,6 +104,7 @@ final class Fencing {
         if (env.policy().demandsProof() && !isProven(round, node, asOfMillis)) {
             return false;
         }
+        // Holding the lock keeps a returning LRM, also Proxmox's, from starting the services that are being recovered.
         // A node with a lease does not use its lock. If the master took it, the node could not go back to locks for two
         // minutes.
         boolean isLeased = round.reports.isLeased(node) || (round.leases.isOn() && !isArmed(round, node));
@@ -128,6 +133,7 @@ final class Fencing {
         if (env.locks().take(Locks.agent(node)) != Locks.Outcome.REFUSED) {
             return true;
         }
+        // Proxmox's master waits for its next round, which delays the recovery by 10 s.
         if (!env.policy().demandsProof()) {
             return false;
         }
@@ -135,16 +141,23 @@ final class Fencing {
         return env.locks().take(Locks.agent(node)) != Locks.Outcome.REFUSED;
     }
 
-    /** The lock is not touched without a proof, because a later master would take a held lock for a sign of a watchdog. */
+    /**
+     * Returns whether the node's services are proven not to run, and withdraws the request if the node is back. The lock is not touched
+     * without a proof: a later master would take the held lock for a sign that Proxmox's LRM had a watchdog open, and recover guests that
+     * still run.
+     */
     private boolean isProven(Round round, String node, long asOfMillis) {
         SortedMap<String, ServiceEntry> services = status.servicesOn(node);
         services.values().removeIf(entry -> entry.state != ServiceState.FENCE);
         boolean isLeased = round.reports.isLeased(node);
+        // A leased node that returns renews its lease, which then never expires, so its services would wait forever. A
+        // node with a lock stays fenced: its LRM may have seen the request and stopped updating its watchdog.
         boolean isBack = services.isEmpty()
                 ? round.nodes.isWorking(node)
                 : isLeased
                         && (round.nodes.isWorking(node) || round.leases.isRenewing(node))
                         && !round.nodes.isLost(node);
+        // An agent that still runs would cut the power of the services just after the node has got them back.
         if (isBack && !power.isBusyWith(node)) {
             withdraw(round, node, services);
             return false;
@@ -161,6 +174,8 @@ final class Fencing {
             return false;
         }
         FenceWait wait = obstacle.orElse(FenceWait.TIMEOUT);
+        // No watchdog will reset this node, and it is in the ring again, so nobody can confirm it off. The request
+        // would never end.
         if (!isLeased && wait.needsProof() && round.nodes.isWorking(node) && !power.isBusyWith(node)) {
             withdraw(round, node, services);
         } else if (waiting.put(node, wait) != wait && wait.needsProof()) {
@@ -177,7 +192,8 @@ final class Fencing {
         env.log().notice("node '" + node + "' is back before it could be fenced, and keeps its services");
         end(round, node);
         services.forEach((sid, entry) -> {
-            // A migration may have ended without the master learning of it.
+            // A migration may have ended without the master learning of it. The guest may then run on its target, whose
+            // LRM has not answered for it yet.
             String home = Objects.requireNonNullElse(round.resource(sid).home(), node);
             if (!home.equals(node)) {
                 entry.runState = RunState.UNKNOWN;
@@ -191,7 +207,10 @@ final class Fencing {
                 "Node " + node + " came back before it could be fenced, and keeps its services.");
     }
 
-    /** Forgets all requests of a status that has turned out to be old. */
+    /**
+     * Forgets all requests of a status that has turned out to be old. Their nodes may have returned and got services since, so no proof may
+     * count from those requests.
+     */
     void reset(Round round) {
         List.copyOf(status.nodes.keySet()).stream()
                 .filter(node -> status.stateOf(node) == NodeState.FENCE)

@@ -50,7 +50,11 @@ final class ManagerLock {
                     renewedAtMillis = start;
                     ownStamp =
                             env.policy().trustsLocks() ? ownStamp : env.locks().stamp(Locks.MASTER);
+                    // A repeated try must not hide that the lock was free. Another master may have moved services in
+                    // between.
                     wasFree |= outcome == Locks.Outcome.ACQUIRED;
+                    // The update counts from the start of the try. After one that has waited for an eviction, the
+                    // watchdog would reset a healthy master.
                     if (env.clock().monotonicMillis() - start <= LONGEST_TRY_MILLIS) {
                         updateWatchdog();
                         return wasFree ? Locks.Outcome.ACQUIRED : outcome;
@@ -63,7 +67,10 @@ final class ManagerLock {
         return Locks.Outcome.REFUSED;
     }
 
-    /** Asking for the lock sooner could free it after a step of the clock, while its holder still acts as master. */
+    /**
+     * Returns whether another master's watchdog may not have expired yet. To ask for a lock is to ask for its removal, which Proxmox's
+     * pmxcfs grants after a step of its clock. Two masters would then recover the same guest to different nodes.
+     */
     private boolean isAnotherMasterAlive(long now) {
         LockWatch.Sighting lock = watch.observe(Locks.MASTER);
         return lock.stamp().isPresent()

@@ -90,9 +90,11 @@ final class Master {
         this.env = env;
         this.authority = authority;
         status = inherited.status();
+        // A status without a version comes from Proxmox's master. It is current, and must not start a rebuild.
         if (!inherited.isOutdated() && env.policy().hasTerms()) {
             status.version = leases.newest();
         }
+        // Until this master's first write, others read its predecessor's word, and may replace it without waiting.
         isReplaceable = status.isMasterReplaceable() && leases.isPossible();
         status.fencing = null;
         reports = new LrmReports(env);
@@ -178,6 +180,9 @@ final class Master {
             return;
         }
         Round round = prepare(membersChanged);
+        // The term does not stop a rename. A master that is paused just before one could move the file of a guest that
+        // its successor has already started elsewhere. So it first needs a watchdog, and a written status that makes
+        // successors wait for it.
         round.mayMoveGuests = isGuarded && !isReplaceable;
         if (rebuild != null) {
             advanceRebuild(round, rebuild);
@@ -197,12 +202,14 @@ final class Master {
     private void advanceVersion() {
         boolean needsRebuild = status.version.isOlderThan(leases.newest()) || (status.isRebuilding && rebuild == null);
         if (!mayAdvanceVersion()) {
-            // Another partition may begin a term meanwhile, and this one's next version must be the newer.
+            // Another partition may begin a term meanwhile. If this master later went on counting in its old term, its
+            // statuses would seem outdated.
             hasOwnTerm = false;
             HaException.require(
                     !needsRebuild, "manager_status is out of date, and this partition may not rebuild it yet");
             return;
         }
+        // The status may put services on nodes that have long handed them on. Starting them there would run them twice.
         if (needsRebuild) {
             boolean mayBeOld = !hasOwnTerm || status.version.isOlderThan(leases.newest());
             env.log()
@@ -241,6 +248,8 @@ final class Master {
         noteUnprotectedServices(round);
         power.collectLateCalls();
         CrmCommands commands = new CrmCommands(round);
+        // A command can arm HA and so assign services. Without a watchdog or a lease, it waits for the round that has
+        // opened one.
         if (isGuarded || leases.isOn()) {
             for (String command : takeCommands()) {
                 if (!devices.accept(command)) {
@@ -256,6 +265,8 @@ final class Master {
         } else {
             Disarming disarming = new Disarming(round);
             SortedSet<String> deferring = disarming.deferringServices();
+            // A service that is frozen in the middle of a recovery or a move would be left on a node that may not be
+            // its own.
             if (!deferring.isEmpty()) {
                 settle(round, deferring, renewedAtMillis);
             } else if (disarm.ignoresServices() || disarm.mode().equals("freeze")) {
@@ -285,7 +296,10 @@ final class Master {
                         move.task() + " " + move.sid() + " " + move.target(), move.task(), move.sid(), move.target()));
     }
 
-    /** A node that no longer writes cannot correct an old copy of its lrm_status, so the status keeps what that node last said. */
+    /**
+     * Records the services that a silent node has left running without protection. If a backup later brings back an lrm_status that says
+     * "armed" or "leased", that node cannot correct it, and the master would recover services that still run.
+     */
     private void noteUnprotectedServices(Round round) {
         status.services.forEach((sid, entry) -> {
             GuardReport guard = reports.of(entry.node).guard();
@@ -371,6 +385,7 @@ final class Master {
         String home = resource.home();
         if (ServiceIds.isHostService(sid)) {
             env.log().info("adding new service '" + sid + "', asking all nodes whether they run it");
+            // No file ties a unit to a node, so it may already run on any of them.
             ServiceEntry entry = new ServiceEntry(ServiceState.REQUEST_START, env.node(), Round.newUid(env));
             entry.runState = RunState.PROBING;
             status.services.put(sid, entry);
@@ -422,7 +437,10 @@ final class Master {
         }
     }
 
-    /** A service in the state {@code freeze} waits for its node without a limit, unless the node is confirmed off. */
+    /**
+     * A node that went down for a reboot may never return. Its services wait in the state {@code freeze} without a limit, unless the
+     * operator confirms that it is off.
+     */
     private void fenceUnmanagedOfNodesThatAreOff(Round round) {
         Map<String, Boolean> off = new HashMap<>();
         status.services.forEach((sid, entry) -> {
@@ -441,10 +459,14 @@ final class Master {
             status.fencing = new FencingReport(relaxation, fencing.waiting(), unprobed, !needsWatchdog());
             status.switchingOff.clear();
             status.switchingOff.putAll(power.runningAgents());
+            // This master was paused, and has no proof that it still holds the lock. Its status could undo a
+            // successor's recoveries.
             if (env.clock().monotonicMillis() - renewedAtMillis > HaTimes.CLIENT_TIMEOUT) {
                 throw new HaException("the round took so long that another node may be master by now");
             }
         }
+        // A write that reports a failure may still have taken effect. Until one succeeds, the master assumes that
+        // successors do not wait for it, and moves no guest.
         isReplaceable |= status.isMasterReplaceable();
         env.store().writeManagerStatus(status);
         isReplaceable = status.isMasterReplaceable();

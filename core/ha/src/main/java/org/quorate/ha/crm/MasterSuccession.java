@@ -46,6 +46,8 @@ final class MasterSuccession {
                 return;
             }
             VoteStatus votes = env.view().votes();
+            // A minority with lowered expected votes must not begin a term beside the majority's master. With two_node,
+            // each side needs a master, because only a master switches the peer off.
             if (!votes.relaxation().isConfigured() && !authority.isHeld(votes)) {
                 return;
             }
@@ -53,6 +55,8 @@ final class MasterSuccession {
             env.store()
                     .claimTerm(
                             env.node(), Round.newUid(env), env.view().members().keySet());
+            // The master may have opened its watchdog to move a guest since the last look. Only after the claim can it
+            // write nothing more, so only this read shows that it renames no file while its successor does.
             ManagerStatus last = env.store().readManagerStatus();
             if (last.isMasterReplaceable()) {
                 env.log().notice("replacing the master on node '" + last.masterNode + "'");
@@ -123,8 +127,12 @@ final class MasterSuccession {
         String master = env.store().readTermHolder().orElse(env.node());
         LockWatch.Sighting lock = observeLockAndRing();
         long now = env.clock().monotonicMillis();
+        // The master has died on this node, has left, or hangs on a node that stays in the ring. Without a successor,
+        // no service would be recovered until its lock expires after two minutes.
         boolean isLost =
                 master.equals(env.node()) || hasLeft(master) || now - lock.sinceMillis() >= silenceMillis(lock);
+        // A free lock needs no removal. A master that is not replaceable may be paused in the middle of moving a guest,
+        // so only its watchdog can end it.
         if (!isLost || lock.stamp().isEmpty() || !status.isMasterReplaceable()) {
             lostSince = Long.MAX_VALUE;
             return false;
@@ -132,8 +140,8 @@ final class MasterSuccession {
         lostSince = Math.min(lostSince, now);
         List<String> candidates =
                 present.stream().filter(node -> !node.equals(master)).toList();
-        // A CRM that finds its own node in the term has either died as master, or lost a race that the winner is about
-        // to finish.
+        // CRMs that claimed the term together would depose each other. One that finds its own node in the term has
+        // either died as master, or lost a race that the winner is about to finish.
         int turn = master.equals(env.node()) ? 1 : Math.min(2, candidates.indexOf(env.node()));
         return now - lostSince >= turn * TURN_MILLIS;
     }

@@ -69,6 +69,8 @@ final class NodeStates {
                         switch (status.stateOf(node)) {
                             case ONLINE, MAINTENANCE -> drained ? NodeState.MAINTENANCE : NodeState.ONLINE;
                             case UNKNOWN, GONE -> NodeState.ONLINE;
+                            // Only Fencing ends a request. A node that returns may already have stopped updating its
+                            // watchdog, and must get no service.
                             case FENCE -> NodeState.FENCE;
                         });
             }
@@ -83,6 +85,8 @@ final class NodeStates {
     /** A node can be in the ring while its services stay contained, because its manager has not come back or cannot protect them. */
     private boolean hasAbandonedServices(String node) {
         GuardReport guard = reports.of(node).guard();
+        // The LRM has ended its lease and runs nothing, and it has stopped or cannot protect services. The node stays
+        // in the ring, so its services would otherwise be down without ever being recovered.
         boolean hasGivenUp = guard != null
                 && guard.lease() != null
                 && guard.state() == GuardState.RELEASED
@@ -97,10 +101,14 @@ final class NodeStates {
         }
         long now = env.clock().monotonicMillis();
         long until = excusedUntil.computeIfAbsent(node, _ -> now + RESUME_MILLIS);
+        // The node runs its services, or this master cannot tell. If the renewals end, its manager first gets the time
+        // to restart.
         if (leases.guard().isEmpty() || leases.isRenewing(node)) {
             excusedUntil.put(node, Math.max(until, now + RESTART_MILLIS));
             return false;
         }
+        // The guard no longer renews, and the LRM is silent, as when the manager hangs. An LRM that still writes may be
+        // extending the lease through the files.
         return now >= until
                 && reports.silenceOf(node) >= RESUME_MILLIS
                 && (!leases.options().hasProxmoxTiming() || isLeaseEnding(node));
@@ -145,11 +153,14 @@ final class NodeStates {
 
     /** Returns whether the node has been away for so long that its services are to be fenced. */
     boolean isLost(String node) {
+        // A node that is known to be off cannot return with running services, so no delay would spare anything.
         if (!isWorking(node) && isOff.test(node)) {
             return true;
         }
         if (reports.isLeased(node) && leases.guard().isPresent()) {
-            // A request notifies the operator and keeps the node from extending its lease, so by default it comes late.
+            // A node that has left the ring but renews its lease, as during a restart of corosync, still runs its
+            // services. A request notifies the operator and keeps the node from extending its lease, so by default it
+            // comes late.
             return !isWorking(node)
                     && !leases.isRenewing(node)
                     && (!leases.options().hasProxmoxTiming()
@@ -161,6 +172,8 @@ final class NodeStates {
         if (!leases.isOn() || guard == null || guard.state() != GuardState.RELEASED) {
             return isAbsentFor(node, HaTimes.FENCE_DELAY);
         }
+        // A node that has stopped its services for a shutdown, or has given them up, runs nothing and fears no reset.
+        // Waiting would only keep them down.
         boolean hasHandedOver = guard.running().isEmpty()
                 && !isWorking(node)
                 && (reports.modeOf(node) == LrmMode.SHUTDOWN || env.view().isPresent(node));
@@ -175,7 +188,7 @@ final class NodeStates {
 
     private boolean isAbsentFor(String node, long millis) {
         long now = env.clock().monotonicMillis();
-        // A new master counts from when it first asks.
+        // A new master counts from when it first asks, because the node may have left only a moment ago.
         return !status.isOnline(node) && now - lastPresent.computeIfAbsent(node, _ -> now) >= millis;
     }
 }

@@ -185,6 +185,8 @@ final class PowerFencing {
     /** Reports the late answers, and confirms those whose nodes have not returned meanwhile. */
     void collectLateCalls() {
         for (LateCall late : List.copyOf(lateCalls)) {
+            // A node that was back for a moment may have been switched on after the agent acted, and may run services
+            // again behind a cut.
             late.mayConfirm &= late.hasStayedSilent();
             if (!late.call.hasEnded()) {
                 continue;
@@ -228,6 +230,8 @@ final class PowerFencing {
      */
     boolean isFenceRacePeer(String node, LrmStatus peer) {
         LrmMode mode = peer.effectiveMode();
+        // A peer that reboots, upgrades or still answers is not about to fence anybody, and switching it off would only
+        // do harm. Nor is there a race if this node has nothing to lose, or if either node lacks a device.
         if (!authority.isAbsentFor(node, leases.options().hasProxmoxTiming() ? HaTimes.FENCE_DELAY : 0)
                 || mode == LrmMode.RESTART
                 || mode == LrmMode.SHUTDOWN
@@ -273,6 +277,8 @@ final class PowerFencing {
             }
             return attempt.hasFailed ? FenceWait.POWER_FAILED : FenceWait.POWER;
         }
+        // A device that has never passed a test may belong to another machine, and its "off" would release services
+        // that still run. A node whose guard answers may only be restarting corosync.
         if (levels.isEmpty() || env.view().isPresent(node) || mayBeAlive(node)) {
             // A node that is back waits only for an earlier agent, so the operator has nothing to confirm.
             return env.view().isPresent(node) && isBusyWith(node) ? FenceWait.POWER : wait;
@@ -280,17 +286,22 @@ final class PowerFencing {
         VoteStatus votes = env.view().votes();
         boolean isDuel =
                 votes.relaxation() == QuorumRelaxation.TWO_NODE && env.view().isQuorate();
+        // A minority with lowered expected votes must not switch off the nodes of the real majority.
         if (!isDuel && !authority.isHeld(votes)) {
             return wait;
         }
+        // The peer has lost its power already. With two_node, only a recorded confirmation lets this node place
+        // services.
         if (isDuel && isOff(node)) {
             confirm(node, devices.offSince(node).orElseThrow());
             return FenceWait.POWER;
         }
-        // A node that was switched off, and has booted while the cut lasts, must not shoot back.
+        // A node that was switched off, and has booted while the cut lasts, must not switch off the survivor, which now
+        // runs all services.
         if (isDuel && !authority.hasSeen(node)) {
             return wait;
         }
+        // The peer relies on this, and does not defend itself against a node in maintenance.
         if (isDuel && staysOutOfRace(env.node(), env.store().readLrmStatus(env.node()))) {
             return wait;
         }
@@ -300,6 +311,7 @@ final class PowerFencing {
         long now = env.clock().monotonicMillis();
         if (attempt == null) {
             attempt = new Attempt();
+            // With two_node, agents that begin at the same moment would switch both nodes off.
             OptionalInt delay = devices.topologyOf(node).delaySeconds();
             attempt.notBefore = now + (delay.isPresent() ? 1000L * delay.getAsInt() : isDuel ? headStartOf(node) : 0);
             attempts.put(node, attempt);
@@ -317,22 +329,28 @@ final class PowerFencing {
     /** By default, no node is switched off before Proxmox's manager would have reset it, or with two_node have run its services twice. */
     private boolean isDue(String node, FenceWait wait, boolean isDuel) {
         if (!leases.options().hasProxmoxTiming()) {
-            // A node whose pmxcfs or corosync restarts is absent at once, and only its heartbeats would spare it.
+            // A node whose pmxcfs or corosync restarts is absent at once, and only its heartbeats would spare it. If a
+            // firewall was blocking those already, it gets the time to come back.
             if (leases.hasWrittenUnheard(node)
                     && !authority.isAbsentFor(
                             node, LeaseTimes.tolerance(leases.options().failoverSeconds()))) {
                 return false;
             }
             long spareMillis = leases.options().failoverSeconds() * 1000L - OVERHEAD_MILLIS;
+            // Nothing else will prove anything, so waiting gains nothing. With two_node, a short outage of the network
+            // would cost a node, so the master first uses up the spare part of the failover time.
             if (wait.needsProof()) {
                 return !isDuel
                         || !env.view().members().containsKey(node)
                         || spareMillis <= DUEL_MILLIS
                         || authority.isAbsentFor(node, spareMillis - DUEL_MILLIS);
             }
+            // A node with a tested device keeps the long default lease, so only the device can meet the failover time.
             return wait == FenceWait.LEASE && devices.hasWorkingLevel(node) && authority.isAbsentFor(node, spareMillis);
         }
         GuardReport guard = env.store().readLrmStatus(node).guard();
+        // A lease or a watchdog that will expire needs no agent, and the node can then return by itself. One that is
+        // switched off stays off.
         boolean needsProof = wait.needsProof() || (guard != null && guard.state() == GuardState.LEASED_WITHOUT_RESET);
         return needsProof
                 && (!env.view().members().containsKey(node)
@@ -342,6 +360,8 @@ final class PowerFencing {
 
     private long headStartOf(String node) {
         int surplus = status.activeServicesOf(node) - status.activeServicesOf(env.node());
+        // This node is the one that is to win, so it acts at once. A peer whose guard answers gets this far only if it
+        // has given its services up.
         if (surplus < 0 || (surplus == 0 && node.compareTo(env.node()) > 0) || leases.isHeard(node)) {
             return 0;
         }
@@ -353,10 +373,13 @@ final class PowerFencing {
 
     /** A guard that answers spares its node, unless it has given up the services and no manager has come back for a minute. */
     private boolean mayBeAlive(String node) {
+        // This node's own guard does not answer, so the master cannot tell whether the other one does.
         if (leases.guard().isEmpty()) {
             return leases.isOn();
         }
         GuardReport guard = env.store().readLrmStatus(node).guard();
+        // The node's corosync is dead, its guard has given the services up, and no reset is promised. Sparing it would
+        // leave them down for as long as the guard lives.
         boolean hasSurrendered = guard != null
                 && guard.state() == GuardState.LEASED_WITHOUT_RESET
                 && !leases.isRenewing(node)
@@ -388,7 +411,10 @@ final class PowerFencing {
         return device.name().isEmpty() ? "" : " (" + device.name() + ")";
     }
 
-    /** A level that the operator has changed meanwhile proves nothing, because it may have been the wrong one or half of a pair. */
+    /**
+     * A level that the operator has changed meanwhile proves nothing. It may have switched off another machine, or only one of two power
+     * supplies, while the node runs on.
+     */
     private static boolean provesOff(FenceLevelAction call, List<Level> trusted) {
         return call.isOff() && trusted.contains(call.level());
     }
@@ -416,6 +442,8 @@ final class PowerFencing {
         }
         report(node, call, isOff);
         attempt.call = null;
+        // The next level is tried at once, because a BMC may have lost its power with its node. Only after the last one
+        // does the master pause.
         if (isOff || attempt.failed.containsAll(trusted)) {
             attempt.hasFailed = !isOff;
             attempt.failed.clear();

@@ -77,7 +77,10 @@ final class Round {
         return Base64.getEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** Returns whether this master may give a service a node without the consent of its former one. With two_node, each side has a master. */
+    /**
+     * Returns whether this master may give a service a node without the consent of its former one. With two_node, each side has a master,
+     * and both would start the service. A master with old files would start one that the other side has moved, and still runs.
+     */
     boolean mayAssign() {
         if (mayAssign == null) {
             mayAssign = !env.policy().demandsProof() || hasAuthority(env.view().votes());
@@ -125,6 +128,10 @@ final class Round {
         }
     }
 
+    /**
+     * Gives the next instance a higher fencing token. An instance that was paused on an isolated node then knows that it was replaced, and
+     * is killed instead of resumed.
+     */
     void renewToken(String sid, ServiceEntry entry) {
         if (env.policy().tracksRunState() && configured.needsToken(sid)) {
             // The clock keeps the tokens growing when a resource is added again, or the status is lost.
@@ -195,12 +202,16 @@ final class Round {
         ServiceState former = entry.state;
         entry.clearParameters();
         entry.state = state;
+        // A result counts only under its uid. The success of an earlier order must not pass for that of this one, least
+        // of all for a stop.
         entry.uid = newUid(env);
         setParameters.run();
         hasChanged = true;
         if (state == ServiceState.STARTED && (entry.runState == RunState.STOPPED || entry.token == 0)) {
             renewToken(sid, entry);
         }
+        // The LRM may start the service as soon as it reads this. If its node is lost just then, the service must not
+        // count as stopped.
         if (state == ServiceState.STARTED && entry.runState == RunState.STOPPED) {
             entry.runState = RunState.LRM;
         }

@@ -70,6 +70,8 @@ final class ServiceSteps {
             entry.hangs = GuestReport.recentHangs(
                     entry.hangs, reported, round.env.clock().epochSeconds());
         }
+        // An answer shows that the present LRM knows the service, so its promise now covers it, and a takeover needs no
+        // operator.
         if (entry.runState == RunState.UNKNOWN && (result.isPresent() || entry.running)) {
             round.setRunState(entry, RunState.LRM);
         }
@@ -77,7 +79,8 @@ final class ServiceSteps {
             if (Objects.equals(round.resource(sid).home(), entry.target)) {
                 followGuest();
             } else if (round.mayAssign()) {
-                // No move explains this, so an old file may have come back while the guest runs on.
+                // No move explains this, so an old file may have come back while the guest runs on. Following the file
+                // would start the guest a second time.
                 round.status.isRebuilding = true;
                 round.hasChanged = true;
             }
@@ -101,6 +104,7 @@ final class ServiceSteps {
         boolean settled = entry.state == ServiceState.STARTED
                 || entry.state == ServiceState.STOPPED
                 || entry.state == ServiceState.REQUEST_STOP;
+        // The LRM is about to close its watchdog for an upgrade or a reboot. Its absence must then start no recovery.
         if (settled && round.reports.modeOf(entry.node) == LrmMode.RESTART) {
             round.change(sid, entry, ServiceState.FREEZE);
         }
@@ -162,6 +166,7 @@ final class ServiceSteps {
             round.change(sid, entry, ServiceState.STOPPED);
             round.env.event(HaEvent.Kind.SERVICE_STOPPED, sid, entry.node, sid + " is stopped on " + entry.node + ".");
         } else {
+            // The service may still run, so no other node may get it.
             round.fail(sid, entry, "service '" + sid + "' stop failed (exit code " + result.getAsInt() + ")");
         }
     }
@@ -170,7 +175,8 @@ final class ServiceSteps {
         if (result.isPresent()) {
             switch (result.getAsInt()) {
                 case JobResult.SUCCESS -> {
-                    // A guest that was migrated live runs on its target before the LRM there knows of it.
+                    // A guest that was migrated live runs on its target before the LRM there knows of it. If the target
+                    // is cut off just then, no watchdog may be open for the guest.
                     boolean mayRun = entry.state == ServiceState.MIGRATE
                             && ServiceIds.migratesLive(sid)
                             && entry.runState != RunState.STOPPED;
@@ -192,6 +198,7 @@ final class ServiceSteps {
                 default -> {
                     if (result.getAsInt() == JobResult.FAILURE
                             && failureReport().filter(FailureReport::hasGivenUp).isPresent()) {
+                        // Remains of the service may still run here, so it can neither move nor start again.
                         round.fail(sid, entry, "service '" + sid + "' has failed, and so has its stop");
                         return;
                     }
@@ -211,6 +218,7 @@ final class ServiceSteps {
             log.info("fixup service '" + sid + "' location (" + entry.node + " => " + home + ")");
             entry.node = home;
             entry.failedMove = null;
+            // The operator has moved the guest by hand, and may have started it there.
             round.setRunState(entry, RunState.UNKNOWN);
         }
         if (!entry.command.isEmpty()) {
@@ -223,7 +231,8 @@ final class ServiceSteps {
                 && entry.runState == RunState.UNKNOWN
                 && wanted != RequestedState.STARTED
                 && round.status.isOnline(entry.node)) {
-            // An idle LRM does not look at a stopped service, so nothing else would ever prove that it does not run.
+            // An idle LRM does not look at a stopped service, so nothing else would ever prove that it does not run. If
+            // the node were lost, all of its services would wait for confirm-off.
             round.change(sid, entry, ServiceState.REQUEST_STOP);
             return;
         }
@@ -480,12 +489,15 @@ final class ServiceSteps {
     }
 
     private void recovery() {
+        // A migration ended just before the node was lost, or an earlier master died between the rename and its write.
+        // The guest may run on the file's node, and the proof covers only the fenced one.
         if (round.env.policy().followsGuestFile()
                 && !ServiceIds.isHostService(sid)
                 && !entry.node.equals(round.resource(sid).home())) {
             followGuest();
             return;
         }
+        // Since the proof, this partition may have lost its majority. The other side could recover the same service.
         if (!round.mayAssign()) {
             return;
         }
@@ -496,6 +508,8 @@ final class ServiceSteps {
             stopIfDisabled();
             return;
         }
+        // A master that can be replaced at once might rename the guest's file after its successor has started the
+        // guest elsewhere. It first opens its watchdog, and recovers the guest in a later round.
         if (!round.mayMove(sid)) {
             return;
         }
@@ -505,6 +519,8 @@ final class ServiceSteps {
                 from.equals(to)
                         ? "recover service '" + sid + "' to previous failed and fenced node '" + to + "' again"
                         : "recover service '" + sid + "' from fenced node '" + from + "' to node '" + to + "'");
+        // A backup or a migration that died with the node has left its lock in the guest's file, which would refuse the
+        // start.
         if (!ServiceIds.isHostService(sid)) {
             round.env
                     .store()

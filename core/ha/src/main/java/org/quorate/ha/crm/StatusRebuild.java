@@ -71,6 +71,8 @@ final class StatusRebuild {
             NodeObservation answer = round.reports
                     .of(node)
                     .observation()
+                    // An answer to an earlier rebuild may have come back with the old files, and lacks what the node
+                    // has started since.
                     .filter(each -> each.inventoryTerm() == round.status.version.term())
                     .orElse(null);
             if (answer != null) {
@@ -85,6 +87,7 @@ final class StatusRebuild {
                 missing.add(node);
             }
         }
+        // A node that has not answered may run any service, so a single one keeps all services from being placed.
         if (missing.isEmpty() && round.mayAssign() && moveGuestFiles(round, hosts)) {
             round.status.services.forEach((sid, entry) -> restore(round, sid, entry, hosts.get(sid), answered));
             if (hasOldRequests) {
@@ -100,7 +103,10 @@ final class StatusRebuild {
         return Math.max(0, env.clock().monotonicMillis() - askedAtMillis);
     }
 
-    /** The LRMs of Proxmox VE and of earlier releases obey any status. A file from before the request may be an old one. */
+    /**
+     * The LRMs of Proxmox VE and of earlier releases never answer, so the rebuild would never end. Only a file that was written after the
+     * request shows such an LRM. An earlier one may be a backup from before the node's upgrade.
+     */
     private boolean cannotAnswer(Round round, String node) {
         return round.reports.of(node).observation().isEmpty()
                 && round.reports.silenceOf(node) < waitedMillis() - HaTimes.ROUND;
@@ -114,8 +120,12 @@ final class StatusRebuild {
         if (leases.isRenewing(node)) {
             leased.add(node);
         }
+        // The restored report may say "armed", while the node has since been disarmed, and runs its services with
+        // nothing to reset it.
         boolean isPromiseKnown =
                 authority.remembersReports() || leased.contains(node) || leases.hasReportedSince(node, askedAtMillis);
+        // The node's watchdog may not have expired yet, it may have quorum on its own side, or it still has a lease
+        // from this guard.
         if (!isPromiseKnown
                 || Math.min(waitedMillis(), round.reports.silenceOf(node)) < HaTimes.RESET_BOUND
                 || env.view().votes().relaxation() != QuorumRelaxation.NONE
@@ -126,6 +136,8 @@ final class StatusRebuild {
         if (guard == null) {
             return true;
         }
+        // Time ends neither the services that an LRM has left running, nor those of a node that promises no reset. A
+        // lease can also live on the grants of other guards.
         return guard.running().isEmpty()
                 && guard.state() != GuardState.LEASED_WITHOUT_RESET
                 && (!(leases.isOn() || guard.state().isLeased())
@@ -139,6 +151,7 @@ final class StatusRebuild {
         for (Map.Entry<String, String> running : hosts.entrySet()) {
             String sid = running.getKey();
             String home = round.resource(sid).home();
+            // The backup has put the file back on the guest's former node, which would start a second instance.
             if (home != null && !home.equals(running.getValue())) {
                 if (!round.mayMove(sid)) {
                     return false;
@@ -154,14 +167,15 @@ final class StatusRebuild {
 
     private void restore(Round round, String sid, ServiceEntry entry, @Nullable String host, Set<String> answered) {
         if (host == null && entry.runState == RunState.PROBING) {
-            // The answers to the old probe may have come back as well.
+            // The answers to the old probe may have come back as well, and deny a unit that has been started since.
             entry.uid = Round.newUid(env);
             return;
         }
         String node = host != null
                 ? host
                 : Objects.requireNonNullElse(round.resource(sid).home(), entry.node);
-        // A guest may have arrived by live migration after its node had answered.
+        // A guest may have arrived by live migration after its node had answered. If it counted as stopped, the loss of
+        // that node would release it without any proof.
         boolean mayRun = host != null
                 || (answered.contains(node) ? ServiceIds.migratesLive(sid) : mayRunUnguarded(round, entry, node));
         entry.runState = mayRun ? RunState.UNKNOWN : RunState.STOPPED;
@@ -183,7 +197,10 @@ final class StatusRebuild {
                 || !env.view().members().containsKey(node);
     }
 
-    /** The mode of an LRM tells what the last binding status had asked of it. */
+    /**
+     * The mode of an LRM tells what the last binding status had asked of it. A backup must not arm the watchdogs, or end a maintenance,
+     * while the operator works on the network or the node.
+     */
     private static void restoreRequests(Round round, Set<String> answered) {
         ManagerStatus status = round.status;
         answered.forEach(

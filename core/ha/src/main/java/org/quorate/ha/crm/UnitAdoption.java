@@ -35,6 +35,7 @@ final class UnitAdoption {
                         .filter(node -> answer(round, node, entry).isEmpty())
                         .toList();
                 missing.addAll(silent);
+                // A single node that has not answered may run the unit, and placing it would start a second instance.
                 if (silent.isEmpty() && round.mayAssign()) {
                     place(
                             round,

@@ -19,6 +19,8 @@ final class DeviceVoteHistory {
             seenId = tenure.id();
             seenSinceMillis = now;
         }
+        // During a stall, the view still shows a peer that has long been cut off, has had the vote, and has moved
+        // services. Only a tenure that outlasts a stall is certain to have begun before this node lost its peer.
         if (now - seenSinceMillis >= stallMillis) {
             keptId = seenId;
         }
@@ -27,7 +29,9 @@ final class DeviceVoteHistory {
     /** Returns whether the vote has stayed with this node, which no longer has such a majority. */
     boolean isKept(VoteTenure tenure, long stallMillis) {
         if (tenure.isContested()) {
-            // The stall counts twice, because the node can pause for as long before qnetd drops it.
+            // If the vote came only shortly before the smaller ring, the peer may have had it during the stall, and
+            // have started this node's services. The stall counts twice, because the node can pause for as long before
+            // qnetd drops it.
             keptId = tenure.uncontestedMillis() >= 2 * stallMillis ? tenure.id() : VoteTenure.NOT_GRANTED;
         }
         return tenure.id() == keptId && keptId != VoteTenure.NOT_GRANTED;

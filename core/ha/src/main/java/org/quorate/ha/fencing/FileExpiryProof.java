@@ -39,10 +39,13 @@ final class FileExpiryProof {
     boolean proveExpiry(int node, Roster roster, Map<Integer, NodeObservation> byVoter, long after, long now) {
         for (Write write : writes) {
             Map<Integer, NodeObservation> replies = new HashMap<>(byVoter);
+            // A report that does not name this write may be older than it. Its guard may have granted a lease since.
             replies.values()
                     .removeIf(observation ->
                             observation.newest().term() != write.version().term()
                                     || observation.newest().isOlderThan(write.version()));
+            // Each reported expiry must reach back to the write. Otherwise A may have granted the lease while B had
+            // none, and then B while A had none, and the node has never been without one.
             if (write.beganAt() > after && showExpiry(node, roster, replies, now - write.beganAt() + 1)) {
                 return true;
             }

@@ -105,6 +105,7 @@ public final class LeaseMode {
         }
         isMixed = !isPossible() || members.isEmpty() || !members.stream().allMatch(this::hasGuard);
         Optional<GuardStatus> after = query();
+        // A report that was not read now may announce a new extension. Its node's lease must not count as expired.
         current = after.isPresent() ? read : Set.of();
         extensions.keySet().retainAll(nodes);
         after.ifPresent(status -> read.forEach(node -> noteExtension(node, leaseOf(node), status.now())));
@@ -205,7 +206,10 @@ public final class LeaseMode {
         return after;
     }
 
-    /** The time must have been taken after the report was read, because only then is it later than the write. */
+    /**
+     * Notes when a new extension ends at the latest. The time must have been taken after the report was read, because only then is it later
+     * than the write. With an earlier one, the master would recover services that the holder still runs.
+     */
     private void noteExtension(String node, Optional<LeaseReport> lease, long now) {
         long extendedAt = lease.map(LeaseReport::extendedAt).orElse(0L);
         long millis = lease.map(LeaseReport::extensionMillis).orElse(0L);
@@ -230,7 +234,10 @@ public final class LeaseMode {
         guard().ifPresent(own -> fileExpiryProof.noteWriting(version, own.now()));
     }
 
-    /** Asks the guard for its status, and exchanges the newest version with it. */
+    /**
+     * Asks the guard for its status, and exchanges the newest version with it. The guard outlives this daemon and a restore of the files,
+     * so it is what exposes an old status.
+     */
     public Optional<GuardStatus> query() {
         return send(new GuardRequest.Query(newest));
     }
@@ -285,7 +292,10 @@ public final class LeaseMode {
         return reportOf(node).observation().isPresent();
     }
 
-    /** Returns why no node of the cluster may use a lease. */
+    /**
+     * Returns why no node of the cluster may use a lease. A node without a guard may run Proxmox's master, which would take the free lock
+     * of a leased node for a reset, and start its guests a second time.
+     */
     public LeaseObstacle obstacle() {
         if (!options.usesLeases()) {
             return LeaseObstacle.OFF;
@@ -373,7 +383,10 @@ public final class LeaseMode {
                 : OptionalLong.of(Math.max(granted, extension.end()) - guard.now());
     }
 
-    /** A machine that was renamed has ended its lease under the new name, which says nothing about the services of the old one. */
+    /**
+     * Returns the id of a removed node, unless a member has it now. A machine that was renamed has ended its lease under the new name, and
+     * may still run the services of the old one.
+     */
     private OptionalInt formerIdOf(String node) {
         return leaseOf(node).stream()
                 .mapToInt(LeaseReport::nodeId)
@@ -395,15 +408,21 @@ public final class LeaseMode {
     public boolean hasExpired(String node, String votes, long since) {
         OptionalInt id = env.view().members().containsKey(node) ? idOf(node) : formerIdOf(node);
         Extension extension = extensions.get(node);
+        // Without the node's present report, the master could miss an extension under which the services still run.
         if (guard == null || id.isEmpty() || extension == null || !current.contains(node)) {
             return false;
         }
+        // A node whose heartbeats are blocked has no grant from any guard, but runs on by its extension through the
+        // files. Only an expiry after the end of that counts.
         long after = Math.max(since, extension.end());
         if (expiredAtByHeartbeats(guard, id.getAsInt(), votes) > after) {
-            // The guard's answer may be newer than the report, and an old status may have hidden the fence request.
+            // The guard's answer may be newer than the report. If an old status has hidden the fence request from the
+            // node for a moment, the node may have written another extension in between.
             return leaseOf(node).equals(rereadLease(node));
         }
 
+        // The heartbeats prove nothing if a firewall separates the survivors, or if the node counts by other votes.
+        // Without the LRMs' reports, its services would then never be recovered.
         long now = guard.now();
         return Roster.ofVotes(votes)
                 .filter(counted -> fileExpiryProof.proveExpiry(

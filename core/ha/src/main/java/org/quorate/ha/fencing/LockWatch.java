@@ -6,8 +6,9 @@ import java.util.OptionalLong;
 import org.quorate.ha.spi.HaEnvironment;
 
 /**
- * Measures on this node's monotonic clock how long locks have gone without a renewal. That the file system lets a lock expire proves
- * less, because Proxmox's pmxcfs measures by a wall clock, and anybody can remove a lock.
+ * Measures on this node's monotonic clock how long locks have gone without a renewal. That the file system lets a lock expire proves less.
+ * Proxmox's pmxcfs measures by a wall clock, so a step of that clock frees the lock of a node whose watchdog has not yet expired. So does
+ * an operator who removes the lock.
  */
 public final class LockWatch {
     /**
@@ -33,7 +34,8 @@ public final class LockWatch {
     public Sighting observe(String lock) {
         OptionalLong stamp = env.locks().stamp(lock);
         Sighting last = sightings.get(lock);
-        // A free lock may have been taken and released since the last look, so it never ages.
+        // A free lock may have been taken and released since the last look, and its holder's watchdog fed meanwhile. So
+        // it never ages.
         if (last == null || stamp.isEmpty() || !last.stamp().equals(stamp)) {
             last = new Sighting(stamp, env.clock().monotonicMillis());
             sightings.put(lock, last);

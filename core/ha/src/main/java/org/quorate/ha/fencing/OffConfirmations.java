@@ -33,14 +33,21 @@ final class OffConfirmations {
                         !isAlive(node) && isSilentSince(node, confirmation) && hasObserver(confirmation));
     }
 
-    /** An old confirmation can come back together with the lrm_status that it names. */
+    /**
+     * Returns whether the node has written nothing since. It may have booted, started its services, and been cut off again between two
+     * rounds of the master. The newest report that this daemon remembers counts too, because an old confirmation can come back from a
+     * backup together with the lrm_status that it names.
+     */
     private boolean isSilentSince(String node, OffConfirmation confirmation) {
         long newest = env.store().readLrmStatus(node).timestamp();
         return confirmation.lrmTimestamp() == env.store().readLrmTimestamp(node)
                 && (newest == confirmation.lrmTimestamp() || newest < confirmation.timestamp());
     }
 
-    /** A machine that was renamed keeps its node id and its boot id. */
+    /**
+     * Returns whether the machine is in the ring or its guard answers. A machine that was renamed has left under its old name, but may
+     * still run that name's services. It keeps its boot id and its node id.
+     */
     private boolean isAlive(String node) {
         if (env.view().members().containsKey(node)) {
             return env.view().isPresent(node) || leases.isHeard(node);
@@ -61,6 +68,11 @@ final class OffConfirmations {
                 });
     }
 
+    /**
+     * Returns whether a node that saw the confirmation has been up ever since. With two_node, B is confirmed off, and later A is switched
+     * off. B boots alone and starts the services. If A then boots while the two are cut apart, its files still say that B is off. A
+     * confirmation of an earlier release names no observers, and must be younger than this boot.
+     */
     private boolean hasObserver(OffConfirmation confirmation) {
         if (confirmation.observers().isEmpty()) {
             return confirmation.timestamp()
@@ -77,6 +89,7 @@ final class OffConfirmations {
             return false;
         }
         LrmStatus status = env.store().readLrmStatus(observer);
+        // An observer that has just rebooted still has the file of its former boot, so only a new write counts.
         return firstSeen.computeIfAbsent(observer, _ -> status.timestamp()) != status.timestamp()
                 && status.guard() != null
                 && status.guard().boot().equals(boot);

@@ -76,6 +76,8 @@ public final class PartitionAuthority {
      * @param isRefreshed whether the file system has answered in this round
      */
     public void notePresentNodes(boolean isRefreshed) {
+        // The earlier of the two times is stored, and the later one is compared. A daemon that is paused between the
+        // query and the clock thus finds the gap, in which the other side may have taken over.
         long before = env.clock().monotonicMillis();
         boolean isQuorate = isRefreshed && env.view().isQuorate();
         long now = env.clock().monotonicMillis();
@@ -91,6 +93,8 @@ public final class PartitionAuthority {
         } else {
             quorateAtMillis = Long.MIN_VALUE;
         }
+        // After an outage of the whole network, the nodes return one by one. The first majority must not fence those
+        // that are a few seconds late.
         long missingFrom =
                 now + (wasQuorate ? 0 : LeaseTimes.rejoinGrace(leases.options().failoverSeconds()));
         env.view().members().forEach((node, present) -> {
@@ -105,12 +109,18 @@ public final class PartitionAuthority {
         });
         wasQuorate = isQuorate;
         knowsNewestVersion = isQuorate && (knowsNewestVersion || !mayHaveForgotten());
+        // A majority of the file systems includes a node of every earlier majority, so the merge has brought all
+        // changes here.
         if (isRefreshed && (absent().isEmpty() || (leases.roster().isPresent() && !borrowsVotes()))) {
             mayHaveMissedChanges = false;
         }
     }
 
-    /** With a long token timeout, the eviction of a node blocks the writes for longer than usual. */
+    /**
+     * Returns whether this node may have been without quorum unnoticed. While a daemon is paused, the QDevice's vote can move to the peer,
+     * which recovers the services, and can come back. With a long token timeout, the eviction of a node alone blocks a round for longer
+     * than usual, which must not delay each failover by 100 s.
+     */
     private boolean isGap(long now) {
         return quorateAtMillis < now - Math.max(MAX_GAP_MILLIS, leases.hasDevice() ? stallMillis() * 5 / 4 : 0);
     }
@@ -130,7 +140,11 @@ public final class PartitionAuthority {
         }
     }
 
-    /** Returns whether the other side may have had the QDevice's vote, and notes a gap when that is new. */
+    /**
+     * Returns whether the other side may have had the QDevice's vote, and notes a gap when that is new. A's ring stalls, so A stays quorate
+     * while B gets the vote and starts A's guest. B is then cut off from qnetd, and A gets the vote. A has never seen itself without
+     * quorum, but must not go by its files. Each tenure counts once, or the wait would never end.
+     */
     private boolean noteLateVote(VoteStatus votes) {
         boolean isLate = (leases.hasDevice() || votes.dependsOnDevice())
                 && dependsOnBorrowedVotes(votes)
@@ -178,7 +192,10 @@ public final class PartitionAuthority {
         return seen.contains(node);
     }
 
-    /** Returns whether the other nodes have had the time to tell this daemon of a newer manager_status. */
+    /**
+     * Returns whether the other nodes have had the time to tell this daemon of a newer manager_status. A master that has just started on a
+     * restored backup would otherwise give it a new term, and all LRMs would obey it.
+     */
     public boolean hasHeardOthers() {
         return firstQuorateMillis <= env.clock().monotonicMillis() - NEWS_MILLIS
                 || env.view().members().keySet().stream()
@@ -217,8 +234,14 @@ public final class PartitionAuthority {
         return leases.roster().filter(roster -> roster.isBlocking(ids)).isPresent();
     }
 
-    /** Guards forget the versions when they start, and could then take a restored backup for the newest status. */
+    /**
+     * Returns whether an absent node may run services by a newer status than any present node knows of. A and B reboot, and find a restored
+     * backup that puts a guest on A. Their guards have forgotten the newer version, by which C, which is cut off, still runs that guest. A
+     * must not start it before C has lost its lock and its lease.
+     */
     private boolean mayHaveForgotten() {
+        // Without guards, nothing could tell. Otherwise a blocking set that remembers, or the absent nodes' own guards,
+        // would have reported a newer version.
         if (!leases.hasHeartbeats()
                 || leases.remembersVersions()
                 || absent().stream().allMatch(leases::isVersionKnown)) {
@@ -257,18 +280,28 @@ public final class PartitionAuthority {
      */
     public boolean isUpToDate(VoteStatus votes) {
         boolean mayHaveOldFiles = mayHaveOldFiles(votes);
+        // A majority of the file systems has every change. Only files that have gone back in time can then be old.
         if (!dependsOnBorrowedVotes(votes)) {
             return knowsNewestVersion || !votes.isExclusive() || !mayHaveForgotten() || areOthersOffSinceGap();
         }
         long now = env.clock().monotonicMillis();
-        // Two sides order their terms only by their clocks, so a holder may run anything, whichever version it tells.
+        // B has had the vote, and has started A's guest. B is cut off, and the vote moves to A, whose files still put
+        // the guest on A. A waits until B's watchdog has expired, and until no grant of A's own guard keeps B's lease
+        // alive. Two sides order their terms only by their clocks, so a holder may run anything, whichever version it
+        // tells.
         boolean hasWaited = !mayHaveOldFiles
                 || (now - gapEndMillis >= HaTimes.RESET_BOUND
                         && absent().stream().noneMatch(leases::mayBeHolder));
+        // A pause since the start of the round may hide another move of the vote. Waiting also proves nothing against
+        // absent nodes that can renew each other's leases, and whose versions are unknown.
         return !isGap(now)
                 && ((hasWaited && !couldKeepLeases(node -> !leases.isVersionKnown(node))) || areOthersOffSinceGap());
     }
 
+    /**
+     * Returns whether all absent nodes were confirmed off after the last gap. A node that was confirmed earlier may have booted during the
+     * gap, got the QDevice's vote, and started the services.
+     */
     private boolean areOthersOffSinceGap() {
         return absent().stream()
                 .allMatch(node -> confirmations
@@ -278,8 +311,9 @@ public final class PartitionAuthority {
     }
 
     /**
-     * Returns whether every later majority either has what this partition writes, or knows that it must wait. Only then can a write
-     * extend a lease, or forbid a node to resume its services.
+     * Returns whether every later majority either has what this partition writes, or knows that it must wait. Only then can a write extend
+     * a lease, or forbid a node to resume its services. If pmxcfs is down on B and C, corosync still gives A quorum. B and C renew each
+     * other's leases meanwhile, and may later form a majority that has never seen A's writes.
      *
      * @throws HaException if a file cannot be read
      */
@@ -288,7 +322,8 @@ public final class PartitionAuthority {
     }
 
     /**
-     * Returns whether the QDevice's vote can move to absent nodes. They would go by the promises that this node made before they left.
+     * Returns whether the QDevice's vote can move to absent nodes. A ends its lease while B is absent, and leaves a guest running. If B
+     * then gets the vote, its files still say "leased", so it sees the lease expire, and starts the guest again.
      *
      * @throws HaException if a file cannot be read
      */
@@ -307,12 +342,16 @@ public final class PartitionAuthority {
      * @throws HaException if a file cannot be read
      */
     public boolean isHeld(VoteStatus votes) {
+        // No other partition can have quorum at the same time.
         if (votes.isExclusive()) {
             return env.view().isQuorate();
         }
         // The members must not be older than the votes, or a node that has just left would not count as absent.
         env.view().refresh();
         List<String> absent = absent();
+        // With two_node or lowered expected votes, an absent node may have quorum too, and place the same services. A
+        // clean shutdown rules that out only if the absent nodes have no majority: otherwise they could boot, and act
+        // without asking anybody. If no node seems absent although votes are missing, the members are out of date.
         boolean othersLackMajority = 2 * votes.presentVotes() >= votes.configuredVotes();
         return env.view().isQuorate()
                 && (!absent.isEmpty() || env.view().members().size() == 1)

@@ -4,7 +4,10 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.status.ManagerStatus;
 
-/** Reads manager_status for one daemon, and tells whether a node has seen a newer one. */
+/**
+ * Reads manager_status for one daemon, and finds out whether a node has seen a newer one. A restored backup may put a service on A that B
+ * has run since. If A obeyed it, both would run the service.
+ */
 public final class StatusReader {
     /**
      * One content of the file.
@@ -38,14 +41,18 @@ public final class StatusReader {
      */
     public Reading read() {
         ManagerStatus status = readFile();
+        // The guard may have heard of a write that came just after the read. Without a second look, a healthy status
+        // would often seem outdated, and the LRM would stop obeying it.
         if (leases.isPossible() && leases.query().isPresent() && status.version.isOlderThan(leases.newest())) {
-            // The master may just have written again.
             status = readFile();
         }
         return new Reading(status, !hasUnversionedMaster && status.version.isOlderThan(leases.newest()));
     }
 
-    /** Proxmox's master and those of earlier releases write no version. Unlike a backup of theirs, their status keeps changing. */
+    /**
+     * Reads the file. Proxmox's master and those of earlier releases write no version, so after a downgrade their status would seem
+     * outdated forever, and no service would start. Unlike a backup of theirs, which must not be obeyed, their status keeps changing.
+     */
     private ManagerStatus readFile() {
         ManagerStatus status = env.store().readManagerStatus();
         leases.noteSeen(status.version);
@@ -57,6 +64,9 @@ public final class StatusReader {
         return status;
     }
 
+    /**
+     * A master of this release that may have old files rewrites them without giving them a version. That must not make a backup look alive.
+     */
     private boolean isWrittenByThisRelease(ManagerStatus status) {
         return status.masterNode != null && leases.reportsVersions(status.masterNode);
     }
