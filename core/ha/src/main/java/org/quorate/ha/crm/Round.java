@@ -4,6 +4,7 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.BrokenInvariantException;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.config.RequestedState;
@@ -152,6 +153,12 @@ final class Round {
     }
 
     void moveGuestFile(String sid, String from, String to) {
+        // No term guards a rename. A master that was paused here could take a guest from the node to which its
+        // successor has given it.
+        BrokenInvariantException.require(
+                (mayMoveGuests || ServiceIds.isHostService(sid)) && Boolean.TRUE.equals(mayAssign),
+                "a guest's file is moved only in a majority, by a master whose watchdog its successor waits for",
+                sid);
         env.store().moveGuest(sid, from, to);
         resources.computeIfPresent(sid, (_, resource) -> resource.withHome(to));
     }
