@@ -25,8 +25,7 @@ final class ExitDecision {
 
     private static Decision whileWaiting(Observation seen) {
         // The previous LRM has left its services with the guard, and this one has not become active yet. A release
-        // would
-        // leave them unprotected, and nobody could recover them if the node failed.
+        // would leave them unprotected, and nobody could recover them if the node failed.
         boolean keepsLease = seen.has(Fact.LEASE)
                 && seen.has(Fact.ACTIVE_SERVICES)
                 && !seen.has(Fact.STOPS_SERVICES)
@@ -45,8 +44,7 @@ final class ExitDecision {
                     yield END;
                 }
                 // pmxcfs has stopped before the manager. No master can be told any more, so a shutdown would wait
-                // forever
-                // for a release. The last report covers whatever still runs.
+                // forever for a release. The last report covers whatever still runs.
                 yield seen.has(Fact.CURRENT_FILES) || seen.has(Fact.RUNNING_JOBS)
                         ? leaveLease(seen, WAIT)
                         : Step.ABANDON;
@@ -80,8 +78,7 @@ final class ExitDecision {
             case START -> seen.has(Fact.ACTIVE_SERVICES) ? Step.RUN_ORDERS : Step.DRAIN_QUEUE;
             case DRAIN_QUEUE -> seen.ok() ? Step.RELEASE : Step.RUN_ORDERS;
             // A move has taken the place of a queued stop, and then failed. Without a new stop, the service would still
-            // run
-            // when the protection is released.
+            // run when the protection is released.
             case RUN_ORDERS ->
                 seen.ok() && seen.has(Fact.STOPS_SERVICES) && seen.has(Fact.NOTHING_TO_MOVE) ? Step.RUN_STOPS : WAIT;
             case RUN_STOPS -> afterStops(seen);
@@ -121,8 +118,7 @@ final class ExitDecision {
             case ABANDON -> seen.ok() ? END : leaveLease(seen, Step.REPORT_BLOCKED_EXIT);
             case CHECK_EXIT_OVERDUE -> seen.ok() ? END : Step.REPORT_BLOCKED_EXIT;
             // The lock does not come back, and a restart must not hang forever. The LRM exits with its protection in
-            // place,
-            // so an open watchdog still resets the node.
+            // place, so an open watchdog still resets the node.
             case REPORT_BLOCKED_EXIT -> seen.mode() == LrmMode.RESTART ? Step.CHECK_LOCK_OVERDUE : WAIT;
             default -> endIfOk(seen);
         };

@@ -613,8 +613,7 @@ public final class Lrm implements LrmDaemon {
                     status, job -> stopsServices() && job.uid().isEmpty() && !lease.isContained(), () -> true);
             if (!reading.isOutdated()) {
                 // The master rebuilds its status, so the tokens of paused services cannot be checked any more. It could
-                // give
-                // such a service to another node, so they are killed before this node reports what it runs.
+                // give such a service to another node, so they are killed before this node reports what it runs.
                 if (killPausedServices()) {
                     services.takeInventory(reading.status().version.term());
                 }
