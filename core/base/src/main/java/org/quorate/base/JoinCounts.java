@@ -29,9 +29,9 @@ public record JoinCounts(Map<Integer, Long> byNode, Set<Integer> gone) {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether one of the nodes has joined since the earlier counts were read. */
-    public boolean hasJoinSince(JoinCounts earlier) {
-        return byNode.keySet().stream().anyMatch(node -> hasJoined(node, earlier));
+    /** Returns the nodes that have joined since the earlier counts were read. */
+    public Set<Integer> joinedSince(JoinCounts earlier) {
+        return byNode.keySet().stream().filter(node -> hasJoined(node, earlier)).collect(Collectors.toSet());
     }
 
     private boolean hasJoined(int node, JoinCounts earlier) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.BrokenInvariantException;
 import org.quorate.clusterfs.journal.TreeVersion;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
@@ -139,9 +140,9 @@ public final class CommitLog {
         return new CommitAck(end(), hashAt(end()), confirmed);
     }
 
-    /** Returns the first pending change. There must be one. */
-    public ProposedChange first() {
-        return pending.getFirst().proposal();
+    /** Returns the pending change at a position above {@link #applied}, and up to {@link #end}. */
+    public ProposedChange changeAt(long position) {
+        return pending.get((int) (position - applied - 1)).proposal();
     }
 
     /** Returns the tree's fork, or null if the tree is not known to have been changed without a majority. */
@@ -155,9 +156,10 @@ public final class CommitLog {
     }
 
     /** Agrees to take part in a term, so that no later group with this node chooses the same number. */
-    public void promise(long number) throws StoreException {
+    public void promise(long number, LastTerm next) throws StoreException {
+        BrokenInvariantException.require(number >= promised, "the promised term never decreases", this);
         promised = number;
-        write(CommitLogRecords.promised(promised, lastTerm));
+        setLastTerm(next);
     }
 
     public void setLastTerm(LastTerm next) throws StoreException {
@@ -172,6 +174,7 @@ public final class CommitLog {
 
     /** Records that a majority has the log up to a position, which is at most {@link #end}. */
     public void confirm(long position) throws StoreException {
+        BrokenInvariantException.require(position <= end(), "a member confirms only what it has stored", this);
         if (position > confirmed) {
             confirmed = position;
             write(CommitLogRecords.confirmed(position));
@@ -180,6 +183,7 @@ public final class CommitLog {
 
     /** Records that the first pending change has been applied to the tree. */
     public void markApplied() throws StoreException {
+        BrokenInvariantException.require(!pending.isEmpty(), "only a stored change is applied", this);
         Pending first = pending.removeFirst();
         pendingBytes -= first.proposal().message().body().length;
         hash = first.hash();
@@ -201,7 +205,9 @@ public final class CommitLog {
 
     /** Replaces the whole log with one that belongs to the current tree. */
     public void adopt(CommitLogState next) throws StoreException {
-        // A forced fork decides which tree wins, so its beginning and its end must survive a power failure.
+        // A writes with lowered votes, and loses power. If its disk had the changes but not the fork, its tree could
+        // replace that of the real majority. If the fork's end were lost, an accepted tree would yield. So the file is
+        // rewritten and synced.
         isFileCurrent &=
                 Objects.equals(fork, next.fork()) || !(isPresentAndForced(fork) || isPresentAndForced(next.fork()));
         set(next);
@@ -239,7 +245,8 @@ public final class CommitLog {
     public void enterLocalMode(long id, long localSeconds) throws StoreException {
         setFork(state().forkUnder(WriteAuthority.FORCED, id));
         while (!pending.isEmpty()) {
-            var _ = tree.apply(first().operation(tree), first().stamp(localSeconds));
+            ProposedChange first = changeAt(applied + 1);
+            var _ = tree.apply(first.operation(tree), first.stamp(localSeconds));
             if (tree.hasFailed()) {
                 throw new StoreException("a pending change cannot be applied to the database");
             }
@@ -283,5 +290,11 @@ public final class CommitLog {
         storage.append(record, isDurable || isPresentAndForced(fork));
         isFileCurrent = true;
         appendedBytes += record.length;
+    }
+
+    @Override
+    public String toString() {
+        return "promised %d, term %d, applied %d, confirmed %d, end %d, %s"
+                .formatted(promised, term.number(), applied, confirmed, end(), lastTerm);
     }
 }

@@ -57,13 +57,20 @@ public final class CommitLogRecovery {
         }
     }
 
-    /** A power failure can erase the end of a lineage, and spare the tree. */
+    /**
+     * A and B have the same tree, but a power failure has erased the last recovery from A's lineage. By that lineage the tree
+     * would look like an old tail, and be discarded. So the newer lineage of B speaks for both.
+     */
     private boolean hasNewestLineageOfItsTree(CommitLogState log) {
         return logs.stream()
                 .filter(other -> other.tree().equals(log.tree()))
                 .noneMatch(other -> other.lineage().term() > log.lineage().term());
     }
 
+    /**
+     * All lose power, and C's disk has ten changes that nobody synced. A and B boot without them, and write and sync two others.
+     * C's tree has the higher version, but must not replace theirs.
+     */
     private boolean isSuperseded(CommitLogState log) {
         return logs.stream()
                 .filter(other -> !other.tree().equals(log.tree()) && !TreeFork.isPresentAndForced(other.fork()))
@@ -78,6 +85,10 @@ public final class CommitLogRecovery {
         return superseded.contains(log.tree()) || isForcedAndIncomplete(log);
     }
 
+    /**
+     * A is cut off, and writes with lowered votes while B and C write as a majority. However many changes A makes, its tree must
+     * not replace theirs. If they have written nothing, A's tree lacks nothing, and its changes are kept.
+     */
     private boolean isForcedAndIncomplete(CommitLogState log) {
         TreeFork fork = log.fork();
         return fork != null
@@ -154,8 +165,10 @@ public final class CommitLogRecovery {
     public CommitLogState continuing(CommitLogState leader) {
         List<CommitLogState> candidates =
                 logs.stream().flatMap(log -> rebased(log, leader).stream()).toList();
-        // The members of a majority's term began with everything that earlier majorities had committed. Any other
-        // change still pending from those earlier terms is obsolete.
+        // A stores a change that nobody else gets, and is cut off. B and C begin a term without it, and callers read
+        // the files without it. When A returns, its change must not be applied after all. A majority's term begins with
+        // everything that earlier majorities committed, so any other change that is pending from those terms is
+        // obsolete.
         long latestMajority = candidates.stream()
                 .map(CommitLogState::term)
                 .filter(CommitLogState.Term::isOfMajority)

@@ -13,9 +13,15 @@ import org.quorate.clusterfs.commit.LastTerm.Standing;
  * Decides whether a quorate group must wait for absent nodes, because they may have committed changes that none of its
  * members has. Every member computes the same result.
  *
+ * <p>Quorum alone does not protect the files, because a node votes even if its pmxcfs does not run. B and C stop pmxcfs, A
+ * writes with their votes and fails, and B and C start pmxcfs again. They are a majority, and lack A's changes.
+ *
  * <p>Each term passed this rule, so the term after the newest one that the group knows would have needed one of that
  * one's absent members. If the group is a majority, the absent nodes cannot have been one, and could have gone on only
  * by never losing quorum.
+ *
+ * <p>Nodes of different releases must agree on the result. A correction therefore belongs in the records that a node
+ * stores and announces, and not here.
  */
 public final class StaleFilesRule {
     private final Map<Integer, LastTerm> present;
@@ -42,13 +48,19 @@ public final class StaleFilesRule {
      * @param isMajority whether the members have more than half of the nodes' votes
      */
     public List<Integer> awaited(long version, boolean isMajority) {
+        // A has newer files than B, and both promise a term. If A fails before B has copied them, B knows the newest
+        // term and is its only present member, but must still wait for A.
         boolean hasTree = newest.stream().anyMatch(term -> Long.compareUnsigned(version, term.version()) >= 0);
+        // All three lose power, and A and B boot. Their votes left with them, so C cannot have written since, and they
+        // need not wait for it. A lone node with a QDevice's vote cannot tell: its peer may have booted and had that
+        // vote.
         boolean isLastTerm = newest.stream().anyMatch(LastTerm::isOpen)
                 || (isMajority && newest.stream().noneMatch(this::mayHaveKeptQuorum));
         if (has(Standing.CURRENT) || has(Standing.EXEMPT) || (hasTree && isLastTerm)) {
             return List.of();
         }
-        // If all members have lost the tree with which the term began, a node that left earlier may have synced it.
+        // A and B begin a term after C has stopped, and a power failure erases the end of both trees. No member of the
+        // term is absent, but C's disk may have the changes that they lost, so they wait for any other node.
         boolean isTreeLost = !hasTree && absent(LastTerm::members).findAny().isEmpty();
         Stream<Integer> members =
                 absent(term -> isTreeLost ? term.voters().votes().keySet() : term.members());
@@ -59,8 +71,13 @@ public final class StaleFilesRule {
     }
 
     /**
-     * Returns the uninformed nodes, if the term needed the vote of one of them to its end. Their records may say that
-     * quorum ended with them, and have let a majority write since.
+     * Returns the nodes for which a minority must wait although they were no members of its last term. pmxcfs is killed on B
+     * and C, and A goes on alone with their votes. Then all lose power. The records of B and C are still open, so they take
+     * this for a power failure of the whole group, and write as a majority. If A later has quorum without their pmxcfs, it
+     * was the only member of its last term, but must wait for one of them.
+     *
+     * <p>There is no such risk if the term is still open, or if it would have been quorate without those nodes, because then
+     * their own records make them wait for A. Nor is there if the nodes outside the term are no majority.
      */
     private Set<Integer> unawareMajority(LastTerm term) {
         Set<Integer> nodes = new HashSet<>(term.uninformed());
@@ -76,6 +93,10 @@ public final class StaleFilesRule {
         return present.values().stream().anyMatch(term -> term.standing() == standing);
     }
 
+    /**
+     * Returns whether the absent members may have gone on without a break. A and B are the members, and C only votes. B loses
+     * power, and A keeps quorum with C, so B and C must wait for A. If C was off, B's vote took the quorum with it.
+     */
     private boolean mayHaveKeptQuorum(LastTerm term) {
         return term.voters()
                 .mayBeQuorateWithout(term.members().stream()

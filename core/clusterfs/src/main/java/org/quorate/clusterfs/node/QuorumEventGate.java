@@ -12,7 +12,8 @@ import org.quorate.base.RingId;
 /**
  * Merges the events of the DCDB group with the quorum verdicts. They arrive on separate connections, so either may
  * overtake the other. The gate holds back what the group delivers in a ring until the verdict for that ring is known,
- * and then applies that verdict to it.
+ * and then applies that verdict to it. Otherwise a node that has just been cut off would judge the changes of its ring of one
+ * by the verdict of the old ring, and acknowledge writes that the majority never sees.
  *
  * <p>corosync sends a ring's verdict before it delivers a message in that ring. The queue therefore holds only what
  * arrives while the verdict is in transit.

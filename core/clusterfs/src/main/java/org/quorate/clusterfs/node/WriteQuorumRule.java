@@ -126,7 +126,9 @@ public record WriteQuorumRule(
     }
 
     VoteLayout layout() {
-        // After the removal of a node the expected votes fall later than the node list, and no event reports that.
+        // After the removal of a node, the expected votes fall later than the node list, and no event reports that.
+        // With the old number, a later group would conclude that the absent nodes had lost quorum, and write without
+        // their changes.
         int expected = votes.isEmpty() ? count.expected() : (int) Math.min(count.expected(), total() + count.device());
         // A tie breaker and its like can give quorum to exactly half of the votes.
         int quorum = count.needsMajority() ? expected / 2 + 1 : (expected + 1) / 2;
@@ -141,8 +143,9 @@ public record WriteQuorumRule(
             return WriteAuthority.NONE;
         }
         long all = total() + count.device();
-        // last_man_standing and allow_downscale lower the votes as an operator does, and the count does not show which
-        // of them did it.
+        // An operator lowers the expected votes on A, while B and C are still a majority elsewhere. A's changes are
+        // marked as forced, so that they yield in the merge. last_man_standing and allow_downscale lower the votes as
+        // an operator does, and the count does not show which of them did it.
         if (count.expected() > 0 && count.expected() < all && 2L * count.present() <= all) {
             // The votes are read after the verdict, and may already show that the QDevice's vote is gone.
             boolean isQuorumLost = count.needsMajority() && 2L * count.present() <= count.expected();
@@ -153,8 +156,10 @@ public record WriteQuorumRule(
 
     /** Returns whether no partition can be quorate without the node of one of these members, unless an operator lowers the votes. */
     public boolean isInEveryQuorum(List<CpgProcessId> members) {
-        // The other nodes must lack a quorum even with the QDevice's votes, and before they have begun to expect those
-        // (spec 30 §4.4).
+        // A change is committed without the other nodes only if they can never be quorate without one that has it. One
+        // of two nodes is quorate with the QDevice's vote, so its peer must not commit without it. The others must also
+        // lack a plain majority, which is enough for them until they have begun to expect the QDevice's votes (spec 30
+        // §4.4).
         long others = total() - layout().votesOf(nodeIds(members));
         return count.needsMajority() && 2 * others < total() && 2 * (others + count.device()) <= total();
     }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.quorate.base.BrokenInvariantException;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.commit.CommitAck;
 import org.quorate.clusterfs.commit.CommitAckTable;
@@ -171,6 +172,8 @@ final class ChangeCommitter {
     }
 
     private void commitOwnChanges(List<SharedAck> undelivered) {
+        // If A applied B's change early and the ring broke, B would get A's tree in the next exchange. B would never
+        // apply the change itself, so its caller would not learn the result.
         if (othersEnd > agreed || committed == log.end()) {
             return;
         }
@@ -184,6 +187,10 @@ final class ChangeCommitter {
         committed = acks.committedWith(known, committed);
     }
 
+    /**
+     * A ring breaks, and B skips a change that A has, so their logs have different changes at one position. If A counted B's
+     * acknowledgement, it would commit a change that only A has stored.
+     */
     private boolean matchesLog(CommitAck ack) {
         return ack.received() < log.applied()
                 || (ack.received() <= log.end() && ack.hash() == log.hashAt(ack.received()));
@@ -217,17 +224,45 @@ final class ChangeCommitter {
             committed = Math.max(committed, agreed);
             commitOwnChanges(List.of());
         }
+        // A lone member is cut off, and its ring still delivers its own changes. Applying them would acknowledge writes
+        // that the majority replaces.
         if (files.quorum().isQuorate() && !hasQuorumBeenBroken()) {
             updateFork();
+            checkBeforeApplying();
             applyUpTo(committed);
         }
     }
 
-    /** After a break, only the next exchange can tell whether the files are still the newest. */
+    /** Checks what the proof of the commit protocol rests on. All values are this member's own conclusions. */
+    private void checkBeforeApplying() {
+        BrokenInvariantException.require(
+                authority != WriteAuthority.NONE && log.term().number() == log.promised(),
+                "changes are committed only in the term that was promised last",
+                this);
+        BrokenInvariantException.require(
+                log.applied() <= committed && committed <= log.end(),
+                "nothing uncommitted has been applied, and nothing is committed that is not stored",
+                this);
+        for (long position = Math.max(agreed, log.applied()) + 1; position <= committed; position++) {
+            BrokenInvariantException.require(
+                    log.changeAt(position).sender().equals(machine.self()),
+                    "only a member's own changes are applied before the group has delivered their acknowledgements",
+                    this);
+        }
+    }
+
+    /**
+     * A is the only member, loses quorum, and gets it back. B and C may have written in between, and only the next exchange can
+     * tell. Until then, A must not commit in its old term.
+     */
     private boolean hasQuorumBeenBroken() {
         return log.lastTerm().standing() == LastTerm.Standing.LEFT_WITH_VOTE;
     }
 
+    /**
+     * Lets a tree that was written with lowered votes or in local mode count like any other, once a real quorum builds on it.
+     * Otherwise it would still yield in a later merge, and the changes that this quorum has acknowledged would be lost.
+     */
     private void updateFork() throws StoreException {
         TreeFork fork = log.fork();
         if (fork == null || !fork.isForced()) {
@@ -280,7 +315,7 @@ final class ChangeCommitter {
     void applyUpTo(long position) throws StoreException {
         boolean wasFull = log.isFull();
         while (log.applied() < position && !machine.mode().isOut()) {
-            ProposedChange proposedChange = log.first();
+            ProposedChange proposedChange = log.changeAt(log.applied() + 1);
             Long count = callers.remove(log.hashAt(log.applied() + 1));
             DeliveryOutcome delivery = files.apply(
                     proposedChange.sender(),
@@ -343,5 +378,10 @@ final class ChangeCommitter {
         List<Long> counts = List.copyOf(callers.values());
         callers.clear();
         counts.forEach(count -> machine.answer(count, Result.refused(reason)));
+    }
+
+    @Override
+    public String toString() {
+        return "authority %s, committed %d, agreed %d, %s".formatted(authority, committed, agreed, log);
     }
 }

@@ -50,6 +50,8 @@ final class CommitHelloRound {
             return false;
         }
         hellos.put(sender, hello);
+        // With lowered votes the operator has declared the other nodes dead, so waiting for them would defeat the
+        // command.
         if (tracksTerms() && announced().compareTo(WriteAuthority.FORCED) > 0) {
             newerFilesOn = staleFiles().awaited(reach(), announced() == WriteAuthority.MAJORITY);
         }
@@ -224,8 +226,9 @@ final class CommitHelloRound {
         if (!tracksTerms()) {
             return TreeLineage.UNKNOWN;
         }
-        // Another partition may go on beside a minority, so its term is recorded like a recovery. So is the first
-        // majority after it, whose writes a longer tree must not replace.
+        // With two_node, A and B each write alone, and use the same version numbers. So a minority's term is recorded
+        // like a recovery, from which the merge learns where the trees diverged. So is the first majority after a
+        // minority: the longer tree of another minority must not replace what that majority writes.
         boolean isContinued = term().isOfMajority()
                 && currentTrees().contains(log.tree())
                 && (log.term().isOfMajority() || TreeFork.isPresentAndForced(log.fork()))
@@ -240,7 +243,10 @@ final class CommitHelloRound {
                         forkId, recorded, log.tree().version(), log.pending().size()));
     }
 
-    /** Returns whether this minority remains of a group that promised a recovery, and shrank before it could begin. */
+    /**
+     * Returns whether this minority remains of a group that promised a recovery, and shrank before it could begin. A and B boot
+     * and promise, and B stops. What A then writes and syncs must not be replaced by a longer unsynced tail on C.
+     */
     private boolean completesPromisedRecovery() {
         return authority() == WriteAuthority.QUORUM
                 && currentTrees().isEmpty()

@@ -88,6 +88,9 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     /** The members of its last term that this member has named in its hello. */
     private Set<Integer> announcedMembers = Set.of();
 
+    /** Whether this member has promised the term of the current round. */
+    private boolean isPromised;
+
     /** The ticks for which this member still waits for {@link #promiseSync}. */
     private int promiseTicks;
 
@@ -165,7 +168,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     public void groupFormed(boolean isAdmission) {
         if (isAdmission) {
             probes.admitted();
-            store(lastTerm::endInterruptedMembership);
+            store(lastTerm::admitted);
         } else {
             probes.probe(committer.lagging());
         }
@@ -194,9 +197,11 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         rings.renew();
     }
 
+    /** The goodbye lets the others stop waiting for this node's disk, so the disk must show the stop first. */
     void sayGoodbye() {
         store(() -> {
-            lastTerm.stopped();
+            // The node goes on voting, even if the verdict for its ring has not arrived yet.
+            lastTerm.record(new TermEvent.Left());
             log.sync();
             machine.sendExtension(DcdbExtensionMessage.GOODBYE, new byte[0]);
         });
@@ -227,6 +232,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     private void beginRound(List<CpgProcessId> members, long forkId) {
         phase = Phase.EXCHANGE;
+        isPromised = false;
         round = new CommitHelloRound(members, forkId);
         cancelSyncs();
     }
@@ -261,7 +267,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         switch (message.type()) {
             case DcdbExtensionMessage.HELLO -> {
                 // A process that has joined in another partition sent its ALIVE only there.
-                lastTerm.aliveFrom(sender.nodeId());
+                lastTerm.note(new TermEvent.Alive(sender.nodeId()));
                 CommitHello hello = decoded(sender, CommitHello.decode(message.body()));
                 if (hello != null && round.helloCompletes(sender, hello)) {
                     store(this::hellosComplete);
@@ -285,8 +291,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
                     answerProbe();
                 }
             }
-            case DcdbExtensionMessage.ALIVE -> lastTerm.aliveFrom(sender.nodeId());
-            case DcdbExtensionMessage.GOODBYE -> lastTerm.goodbyeFrom(sender.nodeId());
+            case DcdbExtensionMessage.ALIVE -> lastTerm.note(new TermEvent.Alive(sender.nodeId()));
+            case DcdbExtensionMessage.GOODBYE -> lastTerm.note(new TermEvent.Goodbye(sender.nodeId()));
             case DcdbExtensionMessage.FSYNC_REQUEST -> withPosition(sender, message, fsync::requestReceived);
             case DcdbExtensionMessage.FSYNC_DONE ->
                 withPosition(sender, message, position -> fsync.reportReceived(sender, position));
@@ -349,6 +355,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     public void stateReceived(CpgProcessId sender, byte[] state) {
         if (round.stateCompletes(sender, state)) {
             store(this::hellosComplete);
+        } else if (isPromised) {
+            store(() -> lastTerm.record(new TermEvent.PromiseSeen(sender.nodeId(), quorum.layout())));
         }
     }
 
@@ -356,7 +364,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         isUnmixed = !round.isMixed();
         if (round.isMixed()) {
             if (round.authority() != WriteAuthority.NONE) {
-                lastTerm.forget();
+                lastTerm.record(new TermEvent.Mixed());
                 // A writer may be ahead. If its tree replaced this one, the callers here would not learn their results.
                 committer.applyUpTo(log.applied() + round.behindBest(machine.self()));
             }
@@ -370,6 +378,11 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         } else if (catchesUp()) {
             machine.restartExchange();
             return;
+        } else if (round.authority() != WriteAuthority.NONE && round.term().number() < log.promised()) {
+            // A damaged hello can make the number overflow. This member must not go back on its promise.
+            machine.log(Level.CRIT, "a member has announced an impossible term number - trigger resync");
+            machine.leave();
+            return;
         } else if (round.authority() != WriteAuthority.NONE) {
             promise();
             return;
@@ -378,15 +391,21 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     }
 
     /**
-     * Promises the new term, and offers this member's state. It waits for the disk first if a power failure could otherwise
-     * do harm: a minority must not forget the nodes that join it, and two recoveries must not get the same number.
+     * Promises the new term, and offers this member's state. In two cases it first waits for the disk, for up to two ticks:
+     *
+     * <ul>
+     *   <li>A writes alone, and B and C join it. If A lost power and forgot them, it would later write alone again, without
+     *       their changes.
+     *   <li>A and B recover from a power failure, and write. If B lost power again and forgot this term, B and C could
+     *       recover as if it had never been.
+     * </ul>
      */
     private void promise() throws StoreException {
         boolean isJoinedMinority = log.lastTerm().isOpen()
                 && !log.state().term().isOfMajority()
                 && !log.lastTerm().members().containsAll(machine.members().nodeIds());
-        lastTerm.promise(round, rings);
-        rings.clear();
+        lastTerm.promise(round, rings.take());
+        isPromised = true;
         fsync.promised(round);
         if (!round.tracksTerms() || !(isJoinedMinority || round.currentTrees().isEmpty())) {
             offerState();
@@ -452,7 +471,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
                 phase = round.authority() == WriteAuthority.NONE ? Phase.READ_ONLY : Phase.TERM;
             }
             if (phase == Phase.TERM) {
-                lastTerm.adopted(tree.root().version());
+                lastTerm.record(new TermEvent.Adopted(tree.root().version()));
             }
             startSync();
             committer.begin(round.authority());
@@ -511,7 +530,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             forgetLog(log.fork());
         }
         if (quorum.isQuorate()) {
-            lastTerm.forget();
+            lastTerm.record(new TermEvent.Mixed());
         }
         machine.applyNow(message);
     }
@@ -559,7 +578,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         boolean wasOpen = log.lastTerm().isOpen();
         store(lastTerm::quorumChanged);
         if (wasOpen && !log.lastTerm().isOpen()) {
-            // A break calls for a new term, even if the members and their authority are the same afterwards.
+            // A is the only member, and its corosync was paused while B and C wrote. Its group and its authority are
+            // the same afterwards, so nothing else would start the exchange in which A finds that it must wait.
             announced = WriteAuthority.NONE;
         }
         rings.quorumChanged();

@@ -168,6 +168,7 @@ final class QuorumSync {
         if (!isOpen || requestedSync.isRunning() || requested.isEmpty() || requested.first() > log.applied()) {
             return;
         }
+        // The position is read first, because a change that is applied while the disk syncs may not be covered.
         long position = log.applied();
         requestedSync.start(isSynced -> {
             report(position, isSynced);
@@ -192,6 +193,7 @@ final class QuorumSync {
         answerDurable();
     }
 
+    /** Without quorum, another partition may be writing, and its files may replace even those that all members have synced. */
     private void answerDurable() {
         if (isOpen && quorum.isQuorate()) {
             answer(this::isDurable, Result.OK);
@@ -204,7 +206,11 @@ final class QuorumSync {
                 .toList();
     }
 
-    /** Returns the nodes that vote in the ring, but could write after a power failure as if they had missed nothing. */
+    /**
+     * Returns the nodes that vote in the ring, but could write after a power failure as if they had missed nothing. These are
+     * the members that have not synced, and the uninformed nodes: pmxcfs is killed on B and C, and A syncs alone. After a power
+     * failure, the disks of B and C show a term of all three, so they write without A.
+     */
     private List<Integer> awaitedNodes(Caller caller) {
         Set<Integer> nodes = new TreeSet<>(Integer::compareUnsigned);
         nodes.addAll(log.lastTerm().uninformed());
@@ -218,13 +224,17 @@ final class QuorumSync {
         List<CpgProcessId> having = new ArrayList<>(machine.members().all());
         having.removeAll(lacking);
         List<Integer> awaited = awaitedNodes(caller);
+        // A wrote alone, B and C have joined it, and its disk hangs. After a power failure, A would write alone again,
+        // without what B and C have synced.
         if (awaited.stream().anyMatch(indispensable::contains)) {
             return false;
         }
         if (awaited.isEmpty() || quorum.isInEveryQuorum(having)) {
             return true;
         }
-        // After a power failure, only a majority writes without all members of its last term.
+        // Of two nodes with a QDevice, B's disk hangs. A's disk is not in every quorum, because B and the QDevice are
+        // one. But after a power failure B alone waits for A: only a majority writes without all members of its last
+        // term.
         Set<Integer> safe = having.stream().map(CpgProcessId::nodeId).collect(Collectors.toSet());
         return !having.isEmpty()
                 && (caller.ticks >= LATE_AFTER_TICKS || late.containsAll(lacking))

@@ -42,7 +42,7 @@ final class StaleFilesWait {
                 Level.WARNING,
                 "an operator has ended the wait for %s; changes that only those nodes have may be lost"
                         .formatted(WaitReason.nodes(awaited())));
-        lastTerm.override();
+        lastTerm.note(new TermEvent.Overridden());
         machine.restartExchange();
         return true;
     }

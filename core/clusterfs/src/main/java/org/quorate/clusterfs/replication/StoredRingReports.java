@@ -29,9 +29,11 @@ final class StoredRingReports {
         this.sync = new CancellableSync(disk);
     }
 
-    /** Forgets the reports, because a new term is promised. */
-    void clear() {
+    /** Returns the reports and forgets them, because a new term is promised. */
+    Map<Integer, Set<Integer>> take() {
+        Map<Integer, Set<Integer>> reports = Map.copyOf(stored);
         stored.clear();
+        return reports;
     }
 
     /** Drops the report that this member is preparing, and has the next tick begin another. */
@@ -44,6 +46,8 @@ final class StoredRingReports {
         Set<Integer> next = quorum.layout().ring();
         if (!next.equals(ring)) {
             ring = next;
+            // If C leaves the ring, B rewrites its record without C's vote, so B's old report no longer holds when C
+            // returns.
             stored.values().forEach(voters -> voters.retainAll(next));
             renew();
         }
@@ -65,14 +69,5 @@ final class StoredRingReports {
         Set<Integer> voters = new HashSet<>(report.nodes());
         voters.retainAll(ring);
         stored.put(nodeId, voters);
-    }
-
-    /** Returns whether the disk of each of these nodes shows that the ring can be quorate without all of them. */
-    boolean showQuorumWithout(Set<Integer> gone) {
-        return gone.stream().allMatch(node -> {
-            Set<Integer> rest = new HashSet<>(stored.getOrDefault(node, Set.of()));
-            rest.removeAll(gone);
-            return !rest.isEmpty() && quorum.layout().mayBeQuorate(rest);
-        });
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.clusterfs.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.quorate.base.BrokenInvariantException;
 import org.quorate.clusterfs.journal.TreeVersion;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.CpgProcessId;
@@ -61,8 +63,19 @@ class CommitLogTest {
     void beginATerm() throws StoreException {
         tree = newTree();
         log = CommitLog.open(tree, storage);
-        log.promise(TERM.number());
+        log.promise(TERM.number(), LastTerm.NONE);
         log.adopt(log.state().inTerm(TERM));
+    }
+
+    @Test
+    void aBrokenInvariantIsReportedBeforeAnythingIsStored() {
+        byte[] before = storage.read();
+        assertThatThrownBy(() -> log.promise(TERM.number() - 1, LastTerm.NONE))
+                .isInstanceOf(BrokenInvariantException.class)
+                .hasMessageContaining("the promised term never decreases");
+        assertThatThrownBy(() -> log.confirm(log.end() + 1)).hasMessageContaining("confirms only what it has stored");
+        assertThatThrownBy(log::markApplied).hasMessageContaining("only a stored change is applied");
+        assertThat(storage.read()).isEqualTo(before);
     }
 
     private static Tree newTree() throws StoreException {
@@ -87,7 +100,9 @@ class CommitLogTest {
     }
 
     private void applyFirst() {
-        var _ = tree.apply(log.first().operation(tree), log.first().stamp(0));
+        var _ = tree.apply(
+                log.changeAt(log.applied() + 1).operation(tree),
+                log.changeAt(log.applied() + 1).stamp(0));
     }
 
     private CommitLog restarted() throws StoreException {
@@ -170,7 +185,9 @@ class CommitLogTest {
         receive("a", "b");
         Tree leaders = newTree();
         var _ = leaders.apply(create("x"), new Stamp(3, 3000, 0));
-        var _ = leaders.apply(log.first().operation(leaders), log.first().stamp(0));
+        var _ = leaders.apply(
+                log.changeAt(log.applied() + 1).operation(leaders),
+                log.changeAt(log.applied() + 1).stamp(0));
         CommitLogState next = log.state().skip(1, TreeVersion.of(leaders.root()));
 
         log.prepareTakeover(next);

@@ -15,6 +15,7 @@ import org.quorate.clusterfs.node.SteppedFakeGroup.Member;
 import org.quorate.clusterfs.node.WriteQuorumRule.Count;
 import org.quorate.clusterfs.replication.QdeviceTimeouts;
 import org.quorate.clusterfs.replication.RingTimeouts;
+import org.quorate.clusterfs.replication.SyncMode;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.StoreException;
 
@@ -239,6 +240,73 @@ class StaleFilesTest extends SteppedGroupTestBase {
         group.dropUndelivered();
         form(true, b, c);
         assertThat(awaitedBy(b)).containsExactly(1);
+    }
+
+    /** Begins an exchange whose last hello reaches only some members, and breaks the ring. */
+    private void promiseOnlyOn(List<Member> promising, Member... members) {
+        group.decide(group.formUndecided(members), true, new Count(3, 3, 0, true), ALL, members);
+        // The request for the exchange comes before the hellos.
+        for (int delivered = 0; delivered < members.length; delivered++) {
+            assertThat(group.deliverNext()).isTrue();
+        }
+        group.deliverNextTo(promising.toArray(Member[]::new));
+        group.dropUndelivered();
+    }
+
+    /** Nodes 1 and 3 know nothing of the term, and would write as a majority. */
+    @Test
+    void aMemberThatAloneHasPromisedARecoveryDoesNotCompleteIt() throws Exception {
+        for (Member member : group.all()) {
+            member.restart();
+        }
+        promiseOnlyOn(List.of(b), a, b);
+        group.formIn(List.of(2, 3), b);
+        assertThat(awaitedBy(b)).containsExactly(1, 3);
+        group.formIn(ALL, a, b);
+        assertWrites(b);
+    }
+
+    @Test
+    void aMajorityCompletesARecoveryThatTheThirdNodeHasNotPromised() throws Exception {
+        for (Member member : group.all()) {
+            member.restart();
+        }
+        promiseOnlyOn(List.of(b, c), a, b, c);
+        form(true, b, c);
+        assertWrites(b);
+    }
+
+    /** Node 1 still takes itself for the last member, and would write alone. */
+    @Test
+    void aMajorityWaitsForALoneWriterThatHasNotPromisedItsTerm() throws Exception {
+        shutDown(b);
+        shutDown(c);
+        group.formIn(ALL, a);
+        promiseOnlyOn(List.of(b, c), a, b, c);
+        form(true, b, c);
+        assertThat(awaitedBy(b)).containsExactly(1);
+    }
+
+    @Test
+    void aMajorityWaitsForAMemberThatKeptQuorumWithTheVoteOfARebootedOne() throws Exception {
+        a.restart();
+        group.countRejoin(a);
+        group.decide(group.formUndecided(b, c), true, new Count(3, 3, 0, true), ALL, b, c);
+        assertThat(group.deliverNext()).isTrue();
+        group.dropUndelivered();
+        form(false, c);
+        group.formIn(List.of(1, 2), b);
+        assertWrites(b);
+        form(true, a, c);
+        assertThat(awaitedBy(c)).containsExactly(2);
+    }
+
+    @Test
+    void aTermNumberThatOverflowsEndsTheMembershipAndBreaksNoInvariant() throws Exception {
+        c.restartWithPromise(Long.MAX_VALUE);
+        form(true, a, b, c);
+        assertThat(a.lines).contains("a member has announced an impossible term number - trigger resync");
+        assertThat(a.writing.mode(PmxcfsGroup.DCDB)).isEqualTo(SyncMode.LEAVE);
     }
 
     @ParameterizedTest(name = "after {0} s")

@@ -20,6 +20,7 @@ import org.quorate.base.JoinCounts;
 import org.quorate.base.RingId;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.commit.CommitLogStorage;
+import org.quorate.clusterfs.commit.LastTerm;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.DcdbExtensionMessage;
@@ -171,6 +172,11 @@ final class SteppedFakeGroup {
          */
         void restartWithLogFile(byte[] earlier) throws StoreException {
             logFile.replace(earlier);
+            restart();
+        }
+
+        void restartWithPromise(long number) throws StoreException {
+            CommitLog.open(tree, logFile).promise(number, LastTerm.NONE);
             restart();
         }
 

@@ -212,7 +212,7 @@ final class SimulatedQuorumConnection {
 
     private boolean hasChangedSides(JoinCounts before, JoinCounts after) {
         Set<Integer> stayed = after.stayedSince(before);
-        return after.hasJoinSince(before)
+        return !after.joinedSince(before).isEmpty()
                 && !stayed.containsAll(before.byNode().keySet())
                 && !machine.all().isMajorityOf(stayed);
     }

@@ -22,7 +22,7 @@ import java.util.List;
  * </pre>
  *
  * <p>With a line {@code runs: files}, the random runs have file systems, and with {@code runs: leases}, they are those of the HA
- * guards. If random faults find the bug too rarely, a line {@code scenario:} and {@linkplain MutationScenarioScripts scripts} follow.
+ * guards. With {@code runs: terms}, the model of terms is searched. If random faults find the bug too rarely, a line {@code scenario:} and {@linkplain MutationScenarioScripts scripts} follow.
  */
 record Mutation(String name, String bug, Path source, List<Change> changes, Runs runs, List<String> scripts) {
     record Change(String original, String mutated) {}

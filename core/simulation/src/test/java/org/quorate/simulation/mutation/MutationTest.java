@@ -36,10 +36,11 @@ class MutationTest {
         }
     }
 
-    /** The mutants of HA need hundreds of seeds or minutes of virtual time, so they are left to the soak. */
+    /** The mutants of HA and of the model of terms need hundreds of seeds or millions of states, so they are left to the soak. */
     static Stream<Mutation> quickOnes() throws IOException {
         boolean isChosen = System.getProperty("quorate.mutation") != null;
-        return mutations().filter(each -> isChosen || !each.source().startsWith("core/ha"));
+        return mutations()
+                .filter(each -> isChosen || !(each.source().startsWith("core/ha") || each.runs() == Runs.TERMS));
     }
 
     static Stream<Mutation> ofThisShard() throws IOException {

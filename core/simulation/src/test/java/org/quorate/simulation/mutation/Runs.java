@@ -5,12 +5,14 @@ import java.util.Locale;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.quorate.simulation.lease.LeaseRun;
+import org.quorate.simulation.terms.TermModelRun;
 
-/** The kinds of random runs that search for a mutation's bug. The shorter a run is, the more seeds it gets. */
+/** The kinds of runs that search for a mutation's bug. The shorter a run is, the more seeds it gets. */
 enum Runs {
     RING(MutantRun.class, 40),
     FILES(MutantFilesRun.class, 12),
-    LEASES(LeaseRun.class, 1000);
+    LEASES(LeaseRun.class, 1000),
+    TERMS(TermModelRun.class, TermModelRun.SEARCHES);
 
     final Class<? extends LongFunction<String>> type;
     final int seeds;

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.clusterfs.commit.CommitLog;
+import org.quorate.clusterfs.commit.LastTerm;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.StoreException;
@@ -115,7 +116,7 @@ class CommitLogFileTest {
         Tree tree = Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, 1000, 0));
         try (CommitLogFile before = storage();
                 CommitLogFile after = storage()) {
-            CommitLog.open(tree, before).promise(7);
+            CommitLog.open(tree, before).promise(7, LastTerm.NONE);
 
             assertThat(CommitLog.open(tree, after).promised()).isEqualTo(7);
         }

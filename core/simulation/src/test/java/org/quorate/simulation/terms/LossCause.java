@@ -1,0 +1,18 @@
+package org.quorate.simulation.terms;
+
+/**
+ * The documented ways to lose a change (docs/internals/filesystem-guarantees.md#what-can-be-lost). The first eight are those
+ * of the simulation's {@code StaleWriteCause}.
+ */
+enum LossCause {
+    OVERRIDE,
+    LOWERED_VOTES,
+    MIXED_GROUP,
+    TWO_NODE,
+    MOVED_VOTE,
+    UNRECORDED_DEPARTURE,
+    UNRECORDED_VOTER,
+    FORGOTTEN_JOIN,
+    /** A node has lost power before the change was on its disk. */
+    UNSYNCED_CHANGE
+}
