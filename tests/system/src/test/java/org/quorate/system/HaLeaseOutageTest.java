@@ -135,8 +135,51 @@ class HaLeaseOutageTest extends HaLeaseTestBase {
     }
 
     @Test
-    @MachineTestStep(from = "fiveServices")
+    @MachineTestStep(from = "fiveServices", to = "fiveServices")
     @Order(6)
+    void dependentUnitsArePausedAndKilledWithTheServiceAndNoStopCommandRunsLate() throws IOException {
+        String unit = PAUSABLE.getFirst();
+        BootedMachine victim = withAService(nodeOf(unit));
+        victim.output("""
+                cd /run/systemd/system
+                printf '[Unit]\\nRequires=%s\\n[Service]\\nExecStart=/bin/sleep infinity\\n' >job.service
+                printf '[Unit]\\nPartOf=job.service\\n[Service]\\nRestart=always\\n' >worker.service
+                echo "ExecStart=/bin/sh -c 'while sleep 0.1; do touch /run/worked; done'" >>worker.service
+                systemctl daemon-reload && systemctl start job worker
+                """.formatted(unit));
+        String pids = mainPid("job worker " + unit);
+        String works = "rm -f /run/worked; sleep 1; test -e /run/worked";
+        String before = victim.output(pids);
+        int logged = guardLog(victim).length();
+
+        nodes().forEach(BootedMachine::unplug);
+        Deadline.seconds(45)
+                .await(
+                        "the containment",
+                        () -> guardLog(victim).substring(logged).contains("are contained"),
+                        () -> guardLog(victim));
+        refused(victim, works);
+        cutOff(nodes(), Duration.ZERO);
+        victim.await(works);
+        assertThat(victim.output(pids)).isEqualTo(before);
+
+        String dropIn = "/etc/systemd/system/" + unit + ".d/release.conf";
+        victim.output("printf '[Service]\\nExecStopPost=/bin/touch /run/released\\n' >" + dropIn
+                + " && systemctl daemon-reload");
+        awaitLeases();
+        assertRecovered("isolation of a unit with freeze and a stop command", victim, victim::unplug);
+        victim.output("rm /run/released");
+        refused(victim, "systemctl is-active job worker");
+        refused(victim, works);
+        rejoin(victim);
+        refused(victim, "test -e /run/released");
+        assertNoReset();
+        victim.output("rm " + dropIn + " && systemctl daemon-reload");
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveServices")
+    @Order(7)
     void aMachineWhoseNetworkReturnsTooLateIsResetBeforeItsServicesMove() throws IOException {
         BootedMachine victim = withAService(busiestFollower());
         askForAReset(victim);

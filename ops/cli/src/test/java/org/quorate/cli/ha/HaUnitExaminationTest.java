@@ -25,11 +25,10 @@ class HaUnitExaminationTest {
     }
 
     @Test
-    void aForcedPauseComesWithItsHazard() {
+    void aForcedPauseComesWithItsLimit() {
         cluster.units = (_, _) -> report(Confinement.Level.CONFINED, Map.of());
 
-        assertThat(cluster.run(ADD + " --on-isolation freeze").err())
-                .contains("ExecStop= and ExecStopPost= can then run", "PIDFile=");
+        assertThat(cluster.run(ADD + " --on-isolation freeze").err()).contains("or kill if its stop would act");
     }
 
     @Test
@@ -44,7 +43,7 @@ class HaUnitExaminationTest {
                 List.of("job.service"),
                 List.of()));
 
-        assertThat(cluster.run(ADD).err()).contains("is cut off: job.service. If", "--after systemd:app.service");
+        assertThat(cluster.run(ADD).err()).contains("are contained with it: job.service.");
     }
 
     @Test

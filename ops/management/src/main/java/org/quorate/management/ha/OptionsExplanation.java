@@ -91,7 +91,11 @@ record OptionsExplanation(HaSnapshot snapshot, Resource resource) {
         StartOrder order = snapshot.resources().order();
         return "If its node is isolated, "
                 + switch (order.onIsolation(resource.sid())) {
-                    case FREEZE -> "it is paused, and continues unless another node has taken it over.";
+                    case FREEZE ->
+                        "it is paused, and continues unless another node has taken it over."
+                                + (ServiceIds.isUnit(resource.sid())
+                                        ? " It is killed instead if its stop would act after a takeover."
+                                        : "");
                     case AUTO ->
                         "it is paused, and killed unless the guard can show that nothing of it can still reach shared storage.";
                     case RESET -> "the node is reset.";

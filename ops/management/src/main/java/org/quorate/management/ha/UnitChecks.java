@@ -60,9 +60,8 @@ record UnitChecks(HaFiles files, HaHost host) {
                 .ifPresent(
                         parts -> notes.add("These units are started, stopped and contained with it: " + parts + '.'));
         listUnits(reports.values(), UnitReport::dependents)
-                .ifPresent(dependents -> notes.add(
-                        "These units depend on it, but can keep running on a node that is cut off: " + dependents
-                                + ". If one writes to shared storage, add it with --after " + resource.sid() + '.'));
+                .ifPresent(dependents ->
+                        notes.add("These units depend on it, and are contained with it: " + dependents + '.'));
         Map.Entry<String, UnitReport> weakest = Collections.max(
                 reports.entrySet(),
                 Comparator.comparing(each -> each.getValue().confinement().level()));
@@ -191,8 +190,7 @@ record UnitChecks(HaFiles files, HaHost host) {
             return "reset, because on-isolation says so.";
         }
         if (chosen == OnIsolation.FREEZE) {
-            return "freeze, because on-isolation says so. The unit's ExecStop= and ExecStopPost= can then run while a new instance"
-                    + " is live, and its PIDFile= is deleted, so none of them may touch anything shared.";
+            return "freeze, because on-isolation says so, or kill if its stop would act while a new instance runs.";
         }
         String action = chosen == OnIsolation.AUTO ? "pause or kill" : "kill";
         return level == Confinement.Level.CONFINED

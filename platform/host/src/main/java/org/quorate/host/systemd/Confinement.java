@@ -102,8 +102,8 @@ public record Confinement(Level level, String reason, boolean mayEludeSearch) {
                 : weakest(List.of(this, former));
     }
 
-    /** A file that cannot be read must not keep other units from being managed. */
-    private static Confinement of(UnitDefinition unit, Path root) {
+    /** Examines one unit. A file that cannot be read must not keep other units from being managed, so it causes no exception. */
+    public static Confinement of(UnitDefinition unit, Path root) {
         try {
             Confinement found = examine(unit, new SmallFiles(root));
             boolean hasWorkWithoutProcess = !found.level.delegates() && unit.isDetached() && unit.hasStopCommand();

@@ -14,9 +14,12 @@ import org.quorate.host.BlockedUnits;
 
 /** The settings of one unit that decide what belongs to it and where its work runs. */
 public record UnitDefinition(UnitProperties properties) {
+    /** The properties that name the units which systemd stops together with a unit. */
+    public static final String DEPENDENTS = "RequiredBy,RequisiteOf,BoundBy,ConsistsOf,PropagatesStopTo";
+
     private static final String PROPERTIES =
-            "LoadState,UnitFileState,FragmentPath,DropInPaths,DefaultDependencies,Type,Where,Options,ConsistsOf,"
-                    + "Requires,Wants,BindsTo,Upholds,Triggers,PartOf,StopWhenUnneeded,RequiredBy,WantedBy,BoundBy,UpheldBy,TriggeredBy,"
+            DEPENDENTS + ",LoadState,UnitFileState,FragmentPath,DropInPaths,DefaultDependencies,Type,Where,Options,"
+                    + "Requires,Wants,BindsTo,Upholds,Triggers,PartOf,StopWhenUnneeded,WantedBy,UpheldBy,TriggeredBy,"
                     + "User,Group,DynamicUser,SupplementaryGroups,PermissionsStartOnly,PAMName,WorkingDirectory,ControlGroup,"
                     + "Environment,RemainAfterExit,ExecConditionEx,ExecStartPreEx,ExecStartEx,ExecStartPostEx,ExecStop,ExecStopPost";
 

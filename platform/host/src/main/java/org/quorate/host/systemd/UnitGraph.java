@@ -13,10 +13,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.host.BlockedUnits;
 import org.quorate.host.ManageableUnit;
 import org.quorate.host.NodeStorage;
 
-/** Follows systemd's dependencies to find the parts of units. It asks about each unit once, so an instance serves one examination. */
+/** Follows systemd's dependencies to find the parts and dependents of units. It asks about each unit once, so an instance serves one examination. */
 public final class UnitGraph {
     /** Other types of units run nothing. These targets and the root are needed by most units, and are never a part. */
     private static final Pattern POSSIBLE_PART = Pattern.compile(
@@ -24,6 +25,10 @@ public final class UnitGraph {
 
     /** What systemd runs on a device before or after it mounts it. */
     private static final Pattern MOUNT_HELPER = Pattern.compile("systemd-(fsck|makefs|growfs)@.*");
+
+    /** The targets of the boot that have default dependencies. */
+    private static final Pattern BOOT_TARGET =
+            Pattern.compile("(basic|sysinit|multi-user|graphical|network(-online|-pre)?|sockets|paths)\\.target");
 
     private final Systemctl systemctl;
     private final Map<String, UnitDefinition> known = new HashMap<>();
@@ -48,6 +53,43 @@ public final class UnitGraph {
             families.put(unit, family(Objects.requireNonNull(known.get(unit)), managed, users));
         }
         return families;
+    }
+
+    /**
+     * Returns the units that a stop of these would stop too, directly or through others, with the most distant ones first. Targets and
+     * slices only pass the stop on.
+     *
+     * @param members a unit and its parts, each with the properties {@link UnitDefinition#DEPENDENTS}
+     */
+    public List<UnitDefinition> dependents(List<UnitProperties> members) throws IOException {
+        Set<String> seen = new HashSet<>();
+        members.forEach(member -> seen.add(member.id()));
+        List<UnitDefinition> found = new ArrayList<>();
+        for (List<UnitProperties> level = members; !level.isEmpty(); ) {
+            List<String> names = level.stream()
+                    .flatMap(each -> each.names(UnitDefinition.DEPENDENTS.split(",")).stream())
+                    .filter(seen::add)
+                    .toList();
+            List<UnitDefinition> next =
+                    load(names).stream().filter(unit -> !isSpared(unit)).toList();
+            found.addAll(0, next);
+            level = next.stream().map(UnitDefinition::properties).toList();
+        }
+        return found.stream()
+                .filter(unit -> !unit.id().matches(".*\\.(target|slice)"))
+                .toList();
+    }
+
+    /**
+     * An operator enables a managed unit with RequiredBy=multi-user.target, or makes corosync require it. If the guard followed that, it
+     * would kill what the node needs to rejoin. Another resource is spared because its own on-isolation decides about it.
+     */
+    private static boolean isSpared(UnitDefinition unit) {
+        return unit.properties().get("DefaultDependencies").equals("no")
+                || BOOT_TARGET.matcher(unit.id()).matches()
+                || (unit.id().endsWith(".service")
+                        && ManageableUnit.problemOfAdding(unit.id()).isPresent())
+                || unit.properties().members("DropInPaths").anyMatch(BlockedUnits::isDropIn);
     }
 
     private UnitFamily family(UnitDefinition unit, Set<String> managed, Map<String, Integer> users) throws IOException {

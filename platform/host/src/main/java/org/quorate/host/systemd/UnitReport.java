@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param isSetUp whether it is an instance of a template, and root has enabled, configured or started this very instance
  * @param parts the units that are managed with it
  * @param sharedParts those among them that another managed unit needs too, each with that unit
- * @param dependents the services that a regular stop of the unit ends, but that HA neither manages nor contains
+ * @param dependents the units that HA does not manage, but contains with it, because a regular stop of the unit ends them
  * @param hazards why it could run twice, each with what to do
  */
 public record UnitReport(
@@ -75,7 +75,7 @@ public record UnitReport(
                 Confinement.weakest(confinements.values()),
                 ids(family.parts()),
                 sharedParts,
-                dependents(family, families.values()),
+                dependents(graph, family, families.values()),
                 hazards);
     }
 
@@ -101,12 +101,12 @@ public record UnitReport(
                         .anyMatch(file -> file.contains('/' + unit + ".d/") && !file.contains("/zz-quorate-"));
     }
 
-    private static List<String> dependents(UnitFamily family, Collection<UnitFamily> others) {
-        Set<String> names = new TreeSet<>(family.unit().properties().names("RequiredBy", "BoundBy", "ConsistsOf"));
-        Stream.concat(Stream.of(family), others.stream())
-                .flatMap(each -> each.members().stream())
-                .forEach(member -> names.remove(member.id()));
-        return names.stream().filter(name -> name.endsWith(".service")).toList();
+    private static List<String> dependents(UnitGraph graph, UnitFamily family, Collection<UnitFamily> others)
+            throws IOException {
+        Set<String> names = new TreeSet<>(ids(graph.dependents(
+                family.members().stream().map(UnitDefinition::properties).toList())));
+        others.forEach(other -> ids(other.members()).forEach(names::remove));
+        return List.copyOf(names);
     }
 
     private static Optional<String> uncontrolledWork(UnitFamily family) {

@@ -233,6 +233,34 @@ class UnitReportTest {
         assertThat(report("other.service").dependents()).containsExactly("job.service", "worker.service");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"RequiredBy", "RequisiteOf", "BoundBy", "ConsistsOf", "PropagatesStopTo"})
+    void dependentsAreFollowedThroughPartsTargetsAndCycles(String property) throws IOException {
+        define(APP, start("sleep 1"), "Wants=part.service", "WantedBy=unaffected.service");
+        define("part.service", "PartOf=app.service", property + "=jobs.target");
+        define("jobs.target", property + "=job.service");
+        define("job.service", property + "=job.timer jobs.target app.service");
+
+        assertThat(report().dependents()).containsExactly("job.service", "job.timer");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            corosync.service       | User=
+            watchdog-mux.service   | User=
+            quorate-ocf@fs.service | User=
+            multi-user.target      | User=
+            local-fs.target        | DefaultDependencies=no
+            early.service          | DefaultDependencies=no
+            managed.service        | DropInPaths=/etc/systemd/system/managed.service.d/zz-quorate-ha.conf
+            """)
+    void theClusterAndTheBasicSystemAreNoDependentsAndPassNothingOn(String unit, String setting) throws IOException {
+        define(APP, start("sleep 1"), "RequiredBy=" + unit);
+        define(unit, setting, "RequiredBy=ssh.service");
+
+        assertThat(report().dependents()).isEmpty();
+    }
+
     private static String start(String line) {
         return "ExecStartEx={ path=" + line.split(" ")[0] + " ; argv[]=" + line
                 + " ; flags= ; start_time=[n/a] ; status=0/0 }";

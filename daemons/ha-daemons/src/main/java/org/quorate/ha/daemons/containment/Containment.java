@@ -44,7 +44,7 @@ final class Containment {
     private final Consumer<String> log;
     private final boolean isIsolation;
 
-    /** Whether each service with {@code on-isolation auto} stays paused. A later attempt must not spare one that is half killed. */
+    /** Whether each service that may be paused stays paused. A later attempt must not spare one that is half killed. */
     private final Map<String, Boolean> staysPaused = new HashMap<>();
 
     private List<ServiceProcesses> paused = List.of();
@@ -99,7 +99,7 @@ final class Containment {
             }
         }
         List<ControlGroup> tasks = isIsolation ? GuestTaskGroup.capture(services, log) : List.of();
-        List<ServiceProcesses> all = ServiceProcesses.of(services, systemctl);
+        List<ServiceProcesses> all = ServiceProcesses.withDependents(services, systemctl);
         escapes.note(all.stream()
                 .filter(each -> each.mayRun() || each.service().mayContinue())
                 .toList());
@@ -142,7 +142,7 @@ final class Containment {
 
     private void decide(List<ServiceProcesses> running) {
         List<ServiceProcesses> undecided = running.stream()
-                .filter(each -> !isIsolation || each.service().onIsolation() == OnIsolation.AUTO)
+                .filter(each -> !isIsolation || each.service().onIsolation().mayPause())
                 .filter(each -> !staysPaused.containsKey(each.service().sid()))
                 .toList();
         if (!isIsolation) {
@@ -152,10 +152,15 @@ final class Containment {
         Map<String, String> obstacles = new PauseCheck(systemctl, storage).obstacles(undecided);
         List<GuardedService> candidates =
                 undecided.stream().map(ServiceProcesses::service).toList();
-        Optional<GuardedService> firstKilled = candidates.stream()
-                .filter(each -> obstacles.containsKey(each.sid()))
-                .min(Comparator.comparingInt(GuardedService::depth));
         for (GuardedService service : candidates) {
+            // An application that stayed paused would later continue without its database. The prerequisites of a
+            // service with
+            // 'freeze' have that value too.
+            Optional<GuardedService> firstKilled = candidates.stream()
+                    .filter(each -> obstacles.containsKey(each.sid()))
+                    .filter(each ->
+                            service.onIsolation() == OnIsolation.AUTO || each.onIsolation() == OnIsolation.FREEZE)
+                    .min(Comparator.comparingInt(GuardedService::depth));
             String obstacle = obstacles.get(service.sid());
             if (obstacle != null) {
                 markForKill(service, obstacle);
@@ -178,7 +183,7 @@ final class Containment {
     private boolean remainsPaused(ServiceProcesses each) {
         return each.isSettled()
                 && each.delegation().isEmpty()
-                && staysPaused.getOrDefault(each.service().sid(), each.service().onIsolation() == OnIsolation.FREEZE);
+                && staysPaused.getOrDefault(each.service().sid(), false);
     }
 
     private void noteKilled(GuardedService service) {
@@ -278,7 +283,7 @@ final class Containment {
     }
 
     private void verify(List<ServiceProcesses> toKill) throws IOException {
-        for (ServiceProcesses each : ServiceProcesses.of(
+        for (ServiceProcesses each : ServiceProcesses.withDependents(
                 toKill.stream().map(ServiceProcesses::service).toList(), systemctl)) {
             if (each.mayRun() && !hangsHarmlessly(each)) {
                 throw new IOException("processes of " + each.service().sid() + " have not exited");
@@ -296,7 +301,7 @@ final class Containment {
 
     /** Resumes services. */
     static void resume(List<GuardedService> services) throws IOException {
-        for (ControlGroup group : groupsOf(ServiceProcesses.of(services, Systemctl.LOCAL))) {
+        for (ControlGroup group : groupsOf(ServiceProcesses.withDependents(services, Systemctl.LOCAL))) {
             group.thaw();
         }
     }

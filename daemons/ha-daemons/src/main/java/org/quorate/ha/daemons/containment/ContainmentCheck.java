@@ -29,9 +29,13 @@ public record ContainmentCheck(Systemctl systemctl, GuestStartBarrier barrier) i
         }
         for (ServiceProcesses each : ServiceProcesses.of(contained.services(), systemctl)) {
             String sid = each.service().sid();
-            boolean executes = hasUnfrozenProcess(each.groups(), each.isVm(), Path.of("/proc"));
-            // The stop command of a paused unit runs in its cgroup, as at a shutdown.
-            if (contained.paused().contains(sid) ? each.runs() && executes : each.runs() || executes) {
+            // A paused unit still satisfies Requires=, so a timer can start a job that depends on it. Beside a killed
+            // unit, systemd
+            // starts only what it would start on any other node. The stop command of a paused unit runs in its cgroup,
+            // as at a shutdown.
+            if (contained.paused().contains(sid)
+                    ? each.runs() && executes(each.withDependents(systemctl))
+                    : each.runs() || executes(each)) {
                 returned.add(sid);
             }
         }
@@ -44,6 +48,10 @@ public record ContainmentCheck(Systemctl systemctl, GuestStartBarrier barrier) i
             barrier.load(systemctl);
         }
         return task.map(name -> new Violation(Set.of(), "'" + name + "' may act on a guest"));
+    }
+
+    private static boolean executes(ServiceProcesses service) throws IOException {
+        return hasUnfrozenProcess(service.groups(), service.isVm(), Path.of("/proc"));
     }
 
     /** A VM may {@linkplain HungExits hang in its exit}. The exit of another service may be waiting for its last writes. */

@@ -9,10 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.quorate.ha.OnIsolation;
 import org.quorate.host.systemd.Systemctl;
 import org.quorate.host.systemd.UnitProperties;
 
-/** Decides which services with {@code on-isolation auto} may stay paused. Whatever is not known to be safe rules that out. */
+/**
+ * Decides which services may stay paused. With {@code on-isolation auto}, whatever is not known to be safe rules that out. With
+ * {@code freeze}, the operator vouches for the files and connections of the service, and only its stop is checked.
+ */
 final class PauseCheck {
     /** The shortest failover time leaves 3 s until the reset, and the kill needs the rest of them. */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(1);
@@ -49,7 +53,7 @@ final class PauseCheck {
                 obstacles.put(each.service().sid(), each.delegation().get());
             } else if (each.managedUnit().isPresent()) {
                 units.add(each);
-            } else {
+            } else if (!isVouchedFor(each)) {
                 obstacles.put(
                         each.service().sid(), "the guard cannot see all that a guest or a resource agent writes to");
             }
@@ -63,14 +67,20 @@ final class PauseCheck {
             boolean _ = ControlGroup.awaitFrozen(ServiceProcesses.groupsOf(units));
             for (ServiceProcesses each : units) {
                 try {
+                    if (!each.isSettled()) {
+                        throw new IOException("systemd is starting, reloading or stopping it");
+                    }
                     for (String unit : each.units()) {
-                        if (!unit.endsWith(".service")) {
-                            throw new IOException("its part " + unit + " cannot be paused");
+                        // The stop of a mount writes to a disk that the successor has mounted by then.
+                        if (isVouchedFor(each) ? unit.endsWith(".mount") : !unit.endsWith(".service")) {
+                            throw new IOException("its unit " + unit + " cannot be paused");
                         }
                         requireHarmlessStop(
                                 Objects.requireNonNull(properties.get(unit)).text());
                     }
-                    examine(each);
+                    if (!isVouchedFor(each)) {
+                        examine(each);
+                    }
                 } catch (IOException e) {
                     obstacles.put(each.service().sid(), reason(e));
                 }
@@ -80,6 +90,10 @@ final class PauseCheck {
             units.forEach(each -> obstacles.putIfAbsent(each.service().sid(), reason(e)));
         }
         return obstacles;
+    }
+
+    private static boolean isVouchedFor(ServiceProcesses each) {
+        return each.service().onIsolation() == OnIsolation.FREEZE;
     }
 
     private static String reason(Exception e) {
@@ -97,9 +111,6 @@ final class PauseCheck {
     }
 
     private void examine(ServiceProcesses service) throws IOException {
-        if (!service.isSettled()) {
-            throw new IOException("systemd is starting, reloading or stopping it");
-        }
         List<String> pids = new ArrayList<>();
         List<ControlGroup> groups = new ArrayList<>();
         for (ControlGroup group : service.groups()) {

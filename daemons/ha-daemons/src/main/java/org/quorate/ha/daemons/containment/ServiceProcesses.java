@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.spi.ResourceContainment;
@@ -52,6 +51,22 @@ record ServiceProcesses(
         return all;
     }
 
+    /** Looks all services up together with the units that depend on them, which takes further calls only if there are any. */
+    static List<ServiceProcesses> withDependents(List<GuardedService> services, Systemctl systemctl)
+            throws IOException {
+        List<ServiceProcesses> all = new ArrayList<>();
+        for (ServiceProcesses each : of(services, systemctl)) {
+            all.add(each.withDependents(systemctl));
+        }
+        return all;
+    }
+
+    ServiceProcesses withDependents(Systemctl systemctl) throws IOException {
+        return family == null
+                ? this
+                : ofUnit(service, family.record().unit(), family.withDependents(systemctl, Path.of("/")));
+    }
+
     static List<ControlGroup> groupsOf(List<ServiceProcesses> some) {
         return some.stream().flatMap(each -> each.groups().stream()).toList();
     }
@@ -88,17 +103,9 @@ record ServiceProcesses(
         return ServiceIds.type(service.sid()).equals("vm");
     }
 
-    /** Returns the unit that runs the service and its active parts, in the order in which they are stopped. A guest has none. */
+    /** Returns the units of the service in the order in which they are stopped. A guest has none. */
     List<String> units() {
-        if (family == null) {
-            return List.of();
-        }
-        // systemd refuses to stop an inactive part whose file is gone.
-        Stream<String> parts = family.members().stream()
-                .skip(1)
-                .filter(part -> !part.isInactive())
-                .map(UnitStatus::id);
-        return Stream.concat(Stream.of(family.record().unit()), parts).toList();
+        return family == null ? List.of() : family.stopOrder();
     }
 
     /** Returns the unit of a {@code systemd} resource. An OCF resource is contained by its agent's stop, wherever it runs. */

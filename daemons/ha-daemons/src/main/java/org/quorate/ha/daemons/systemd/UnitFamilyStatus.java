@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.LongStream;
+import org.quorate.host.systemd.Confinement;
 import org.quorate.host.systemd.Systemctl;
+import org.quorate.host.systemd.UnitDefinition;
+import org.quorate.host.systemd.UnitGraph;
 
 /**
  * What systemd says about a managed unit and its parts.
  *
- * @param members the states of the unit and its parts, in the order of the record
+ * @param members the states of the unit and its parts, in the order of the record, and then of {@linkplain #withDependents dependents}
  * @param isUnstopped whether work in another cgroup may have outlived them
  */
 public record UnitFamilyStatus(UnitRecord record, List<UnitStatus> members, boolean isUnstopped) {
@@ -40,6 +43,43 @@ public record UnitFamilyStatus(UnitRecord record, List<UnitStatus> members, bool
             families.put(record.unit(), new UnitFamilyStatus(record, members, isUnstopped));
         }
         return families;
+    }
+
+    /**
+     * Adds the running units that depend on a member, as if they were parts. A backup job with Requires= on a database would otherwise go
+     * on writing to shared storage after a takeover. They are not recorded, because systemd knows of such a job only once it is loaded.
+     */
+    public UnitFamilyStatus withDependents(Systemctl systemctl, Path root) throws IOException {
+        List<UnitDefinition> dependents = new UnitGraph(systemctl)
+                .dependents(members.stream().map(UnitStatus::properties).toList());
+        Map<String, UnitStatus> states = UnitStatus.query(
+                systemctl, dependents.stream().map(UnitDefinition::id).toList());
+        List<UnitStatus> all = new ArrayList<>(members);
+        Confinement confinement = record.confinement();
+        for (UnitDefinition dependent : dependents) {
+            UnitStatus status = Objects.requireNonNull(states.get(dependent.id()));
+            if (status.mayRun(root)) {
+                all.add(status);
+                confinement = Confinement.weakest(List.of(confinement, Confinement.of(dependent, root)));
+            }
+        }
+        return new UnitFamilyStatus(
+                new UnitRecord(record.unit(), record.parts(), record.daemons(), confinement, record.firstStartMicros()),
+                all,
+                isUnstopped);
+    }
+
+    /** Returns the names of the unit and of its active dependents and parts, in the order in which they are stopped. */
+    public List<String> stopOrder() {
+        int firstDependent = record.members().size();
+        List<String> names = new ArrayList<>();
+        members.stream().skip(firstDependent).forEach(dependent -> names.add(dependent.id()));
+        names.add(record.unit());
+        // systemd refuses to stop an inactive part whose file is gone.
+        members.subList(1, firstDependent).stream()
+                .filter(part -> !part.isInactive())
+                .forEach(part -> names.add(part.id()));
+        return names;
     }
 
     public UnitStatus unit() {

@@ -13,13 +13,15 @@ import java.util.stream.Stream;
 import org.quorate.host.systemd.CgroupHierarchy;
 import org.quorate.host.systemd.StopCommand;
 import org.quorate.host.systemd.Systemctl;
+import org.quorate.host.systemd.UnitDefinition;
 import org.quorate.host.systemd.UnitProperties;
 
 /** What systemd says about the state of a unit. */
 public record UnitStatus(UnitProperties properties) {
-    private static final String PROPERTIES = "ActiveState,ControlGroup,Job,InvocationID,Result,ExecStop,ExecStopPost,"
-            + "ExecMainCode,ExecMainStatus,"
-            + "ConditionResult,ConditionTimestampMonotonic,InactiveExitTimestampMonotonic";
+    private static final String PROPERTIES =
+            UnitDefinition.DEPENDENTS + ",ActiveState,ControlGroup,Job,InvocationID,Result,ExecStop,ExecStopPost,"
+                    + "ExecMainCode,ExecMainStatus,"
+                    + "ConditionResult,ConditionTimestampMonotonic,InactiveExitTimestampMonotonic";
 
     /** Asks for all units in one call, and returns their states by the names asked for. */
     public static Map<String, UnitStatus> query(Systemctl systemctl, Collection<String> units) throws IOException {
