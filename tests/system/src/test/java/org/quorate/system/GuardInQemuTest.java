@@ -136,6 +136,9 @@ class GuardInQemuTest {
         console.assertAlways("driver", driver.identity);
         console.assertAlways("has_watchdog", "true");
         console.assertAlways("timeout", "3");
+        // The guest has one CPU, on which a thread with a higher priority can wait forever for one with a lower
+        // priority.
+        console.assertAlways("priority", "99");
         return console;
     }
 }

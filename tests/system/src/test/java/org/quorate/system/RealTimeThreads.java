@@ -22,7 +22,8 @@ record RealTimeThreads(Map<String, Reads> threads) {
                         "the code to be locked",
                         () -> read(process).values().stream().noneMatch(each -> each.thread.equals("resident code")));
         Map<String, Reads> threads = read(process);
-        threads.values().removeIf(each -> each.priority == 0);
+        // The guard's writer of events exists to wait for the disk, and no other thread waits for it.
+        threads.values().removeIf(each -> each.priority == 0 || each.thread.equals("ha-history"));
         return new RealTimeThreads(threads);
     }
 

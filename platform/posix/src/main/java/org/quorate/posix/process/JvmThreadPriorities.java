@@ -45,21 +45,12 @@ public final class JvmThreadPriorities {
         change(SERVICES::contains, thread -> CpuScheduling.roundRobin(thread, priority));
     }
 
-    /** Puts the compilers and the named thread under SCHED_RR with this priority. Their work must be brief. */
-    public static void raiseCompilersAnd(String name, int priority) throws IOException {
-        change(compilersAnd(name), thread -> CpuScheduling.roundRobin(thread, priority));
-    }
-
     /**
      * Gives the compilers and the named thread the highest ordinary priority. They take no time slice of 100 ms from a
      * real-time thread, and still get the share of the CPU that the kernel reserves for ordinary threads.
      */
     public static void niceCompilersAnd(String name) throws IOException {
-        change(compilersAnd(name), thread -> CpuScheduling.nice(thread, CpuScheduling.HIGHEST_NICE));
-    }
-
-    private static Predicate<String> compilersAnd(String name) {
-        return each -> COMPILERS.contains(each) || each.equals(name);
+        change(each -> COMPILERS.contains(each) || each.equals(name), thread -> CpuScheduling.nice(thread, CpuScheduling.HIGHEST_NICE));
     }
 
     /** Sets the nice value of the collector, of the JVM's service threads and of the named threads. */

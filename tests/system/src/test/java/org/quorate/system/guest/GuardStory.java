@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.daemons.linux.GuardFrames;
 import org.quorate.ha.daemons.linux.SocketGuardLink;
 import org.quorate.ha.lease.GuardRequest;
 import org.quorate.ha.lease.GuardStatus;
 import org.quorate.ha.lease.GuardedService;
+import org.quorate.host.ProcStat;
 import org.quorate.posix.process.RawClock;
 
 /**
@@ -98,6 +100,7 @@ public final class GuardStory {
                 "has_watchdog",
                 ask(new GuardRequest.Configure(PeerGuards.configOf(1), false)).hasWatchdog());
         print("driver", device("identity"));
+        printPriorities(guard);
         return guard;
     }
 
@@ -123,6 +126,14 @@ public final class GuardStory {
         await("the guard has replaced its program", () -> read(commandLine).contains("--resume="));
         await("the successor answers", () -> link.send(new GuardRequest.Query()).isPresent());
         print("upgrade_millis", clock.millis() - began);
+        printPriorities(guard);
+    }
+
+    private static void printPriorities(Process guard) throws IOException {
+        try (Stream<Path> threads = Files.list(Path.of("/proc/" + guard.pid() + "/task"))) {
+            threads.flatMap(thread -> ProcStat.readIfVisible(thread).stream())
+                    .forEach(stat -> print("priority", stat.realTimePriority()));
+        }
     }
 
     /** Prints the time until the machine is reset. If that does not come, the story ends well after the lease. */

@@ -21,7 +21,6 @@ import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.host.BootId;
 import org.quorate.host.HaAutostart;
-import org.quorate.posix.process.CpuScheduling;
 
 /**
  * Records the events of one HA process, and reports at its start why an earlier boot ended with an armed watchdog. All methods are
@@ -170,8 +169,6 @@ public final class HaHistory implements AutoCloseable {
     }
 
     private void run() {
-        // After an upgrade in place, every thread of the guard starts with the priority of the one that called exec.
-        CpuScheduling.leaveRealTime();
         attempt(() -> markers.reportEarlierBoots(this::report));
         while (true) {
             boolean isLast = closed;

@@ -13,9 +13,6 @@ import org.quorate.base.log.Level;
  * journal that hangs must not keep a daemon from updating its watchdog. Any thread may call it.
  */
 public final class JournalWriter implements AutoCloseable {
-    /** The name of the writer's thread. */
-    public static final String THREAD = "log";
-
     private static final int CAPACITY = 4096;
     private static final Duration CLOSE_TIME = Duration.ofSeconds(2);
 
@@ -31,7 +28,7 @@ public final class JournalWriter implements AutoCloseable {
      * @param afterLine is called on the writer's thread with the level of each line that has been written
      */
     public JournalWriter(PrintStream out, Consumer<Level> afterLine) {
-        writer = Thread.ofPlatform().daemon().name(THREAD).start(() -> copy(out, afterLine));
+        writer = Thread.ofPlatform().daemon().name("log").start(() -> copy(out, afterLine));
     }
 
     /** Queues a line without waiting. If 4096 lines are queued, it is dropped and counted. */

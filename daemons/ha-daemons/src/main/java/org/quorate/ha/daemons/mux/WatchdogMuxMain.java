@@ -31,7 +31,6 @@ import org.quorate.posix.event.SignalReceiver;
 import org.quorate.posix.local.SystemdNotify;
 import org.quorate.posix.process.CpuScheduling;
 import org.quorate.posix.process.InheritedDescriptors;
-import org.quorate.posix.process.JvmThreadPriorities;
 import org.quorate.posix.process.MemoryLock;
 import org.quorate.posix.process.ProcessExec;
 import org.quorate.posix.process.RawClock;
@@ -98,6 +97,10 @@ public final class WatchdogMuxMain {
         if (Files.exists(ACTIVE_MARKER) || (inherited.isEmpty() && files.isLeased())) {
             throw new IOException("watchdog active - unable to restart watchdog-mux");
         }
+        if (!CpuScheduling.isRoundRobin()) {
+            // Fencing is safe without it, but a busy machine may be reset needlessly.
+            journal.log(Level.NOTICE, "running without real-time priority, because 'chrt --rr 99' has failed");
+        }
         RawClock raw = new RawClock();
         GuardClock clock = new GuardClock(raw::millis, raw::suspendedMillis, files);
         // The handlers come first, so that no signal ends the process between arming and serving.
@@ -133,7 +136,6 @@ public final class WatchdogMuxMain {
                 }
                 epoll.add(signals.fd(), Epoll.IN, signals.fd());
                 epoll.add(wake.fd(), Epoll.IN, wake.fd());
-                raisePriority();
                 guard.resume(handover);
                 GuardControlServer.start(GuardFrames.SOCKET, guard::ask, line -> journal.log(Level.NOTICE, line));
                 files.endUpgrade(true);
@@ -256,23 +258,13 @@ public final class WatchdogMuxMain {
             MemoryLock.unlimit();
             MemoryLock.lockAll();
             if (isArmed) {
-                ResidentCode.lock(onFailure);
+                // Unlike the thread of ResidentCode.lock, this one keeps the real-time priority, as all threads of the guard must.
+                Thread.ofPlatform().daemon().name("resident code").start(() -> ResidentCode.lockAndWait(onFailure));
             } else {
                 ResidentCode.lockAndWait(onFailure);
             }
         } catch (PosixException e) {
             onFailure.accept("running without locked memory: " + e.getMessage());
-        }
-    }
-
-    /** Fencing is safe without this, which only prevents needless resets of a busy machine. */
-    private void raisePriority() {
-        try {
-            CpuScheduling.roundRobin(CpuScheduling.maxRoundRobinPriority());
-            JvmThreadPriorities.raiseServices(CpuScheduling.maxRoundRobinPriority());
-            JvmThreadPriorities.raiseCompilersAnd(JournalWriter.THREAD, CpuScheduling.maxRoundRobinPriority());
-        } catch (IOException e) {
-            journal.log(Level.NOTICE, "running without real-time priority: " + e.getMessage());
         }
     }
 

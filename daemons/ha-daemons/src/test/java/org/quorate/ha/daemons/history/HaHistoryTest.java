@@ -78,8 +78,9 @@ class HaHistoryTest {
         return reports.getFirst();
     }
 
+    /** On one CPU, the guard's thread could wait forever for an ordinary one. */
     @Test
-    void theWriterGivesUpAnInheritedRealTimePriority() {
+    void theWriterKeepsAnInheritedRealTimePriority() {
         // The writer's thread logs that this boot has ended with an armed watchdog.
         run(Writer.GUARD, "first", HaHistory::armed);
         List<Boolean> wasRealTime = new CopyOnWriteArrayList<>();
@@ -92,7 +93,7 @@ class HaHistoryTest {
         } finally {
             CpuScheduling.leaveRealTime();
         }
-        assertThat(wasRealTime).containsExactly(false);
+        assertThat(wasRealTime).containsExactly(true);
     }
 
     @Test
