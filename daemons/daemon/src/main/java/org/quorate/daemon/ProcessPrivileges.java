@@ -57,8 +57,7 @@ final class ProcessPrivileges {
             });
         } else if (Runtime.getRuntime().availableProcessors() == 1) {
             // The ring's thread preempts a compiler or a disk thread inside a critical section of the JVM, and then
-            // waits for it in
-            // sleeps too short to let it run. Without a second CPU, that starves the whole machine
+            // waits for it in sleeps too short to let it run. Without a second CPU, that starves the whole machine
             // (docs/internals/real-time.md#priorities).
             log.log(
                     LogSubsystem.MAIN,

@@ -50,7 +50,9 @@ public final class JvmThreadPriorities {
      * real-time thread, and still get the share of the CPU that the kernel reserves for ordinary threads.
      */
     public static void niceCompilersAnd(String name) throws IOException {
-        change(each -> COMPILERS.contains(each) || each.equals(name), thread -> CpuScheduling.nice(thread, CpuScheduling.HIGHEST_NICE));
+        change(
+                each -> COMPILERS.contains(each) || each.equals(name),
+                thread -> CpuScheduling.nice(thread, CpuScheduling.HIGHEST_NICE));
     }
 
     /** Sets the nice value of the collector, of the JVM's service threads and of the named threads. */

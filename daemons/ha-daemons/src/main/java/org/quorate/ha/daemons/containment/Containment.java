@@ -105,6 +105,8 @@ final class Containment {
                 .toList());
         List<ServiceProcesses> running =
                 all.stream().filter(ServiceProcesses::mayRun).toList();
+        // All services are paused before the first is examined or killed. A stop command can take seconds, in which the
+        // others would go on writing.
         for (ControlGroup group : groupsOf(running)) {
             group.freeze();
         }
@@ -118,6 +120,8 @@ final class Containment {
         stop(toKill);
         GuestTaskGroup.kill(tasks);
         verify(toKill);
+        // A unit has started a container, which goes on writing after the unit's cgroup is empty. The check then fails
+        // until the watchdog resets the node. Without a watchdog, only a fence device can end that work.
         if (isIsolation && canReset) {
             escapes.requireNone(groupsOf(all));
         }
@@ -146,6 +150,8 @@ final class Containment {
                 .filter(each -> !staysPaused.containsKey(each.service().sid()))
                 .toList();
         if (!isIsolation) {
+            // The node is back, but these services may not continue, usually because another node has started them
+            // since. A resumed process would write from its old state.
             undecided.forEach(each -> markForKill(each.service(), "it may have run elsewhere"));
             return;
         }
@@ -154,8 +160,7 @@ final class Containment {
                 undecided.stream().map(ServiceProcesses::service).toList();
         for (GuardedService service : candidates) {
             // An application that stayed paused would later continue without its database. The prerequisites of a
-            // service with
-            // 'freeze' have that value too.
+            // service with 'freeze' have that value too.
             Optional<GuardedService> firstKilled = candidates.stream()
                     .filter(each -> obstacles.containsKey(each.sid()))
                     .filter(each ->
@@ -187,6 +192,8 @@ final class Containment {
     }
 
     private void noteKilled(GuardedService service) {
+        // This is remembered, because the next attempt finds the service dead, and would report a containment that the
+        // operator does not trust.
         if (service.onIsolation() == OnIsolation.RESET && canReset) {
             needsReset = service.sid();
         }
@@ -222,10 +229,14 @@ final class Containment {
             all.addAll(group.tree());
         }
         progress.accept("the connections of the services are being aborted");
+        // After a plain kill, the kernel would deliver a service's unsent data when the network returns, to a server
+        // that its successor uses by then.
         Connections.abort(all);
     }
 
     private void park() throws IOException {
+        // A process that waits for an NFS server would complete its write when the network returns, possibly after the
+        // takeover.
         if (!awaitFrozen(groupsOf(paused))) {
             throw new IOException("a process that is to be paused hangs in the kernel");
         }
@@ -285,6 +296,8 @@ final class Containment {
     private void verify(List<ServiceProcesses> toKill) throws IOException {
         for (ServiceProcesses each : ServiceProcesses.withDependents(
                 toKill.stream().map(ServiceProcesses::service).toList(), systemctl)) {
+            // SIGKILL does not end a process that waits in the kernel, and its write can still arrive. Unless it exits,
+            // the node is reset.
             if (each.mayRun() && !hangsHarmlessly(each)) {
                 throw new IOException("processes of " + each.service().sid() + " have not exited");
             }

@@ -30,9 +30,8 @@ public record ContainmentCheck(Systemctl systemctl, GuestStartBarrier barrier) i
         for (ServiceProcesses each : ServiceProcesses.of(contained.services(), systemctl)) {
             String sid = each.service().sid();
             // A paused unit still satisfies Requires=, so a timer can start a job that depends on it. Beside a killed
-            // unit, systemd
-            // starts only what it would start on any other node. The stop command of a paused unit runs in its cgroup,
-            // as at a shutdown.
+            // unit, systemd starts only what it would start on any other node. The stop command of a paused unit runs
+            // in its cgroup, as at a shutdown.
             if (contained.paused().contains(sid)
                     ? each.runs() && executes(each.withDependents(systemctl))
                     : each.runs() || executes(each)) {

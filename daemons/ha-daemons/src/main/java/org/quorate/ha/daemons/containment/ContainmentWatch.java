@@ -67,6 +67,8 @@ public final class ContainmentWatch {
                 noteVerified(now);
             }
         }
+        // While systemd hangs, a service could be resumed unseen, and run beside its successor. The guard then has to
+        // verify the containment again, or the node is reset.
         if (now - verifiedAt > MAX_UNKNOWN_MILLIS) {
             return Optional.of(new Violation(
                     Set.of(), "they could not be checked for " + MAX_UNKNOWN_MILLIS / 1000 + " s (" + failure + ")"));

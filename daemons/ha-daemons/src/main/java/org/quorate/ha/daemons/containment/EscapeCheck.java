@@ -62,6 +62,8 @@ final class EscapeCheck {
             }
         }
         for (UnitStatus unit : UnitStatus.query(systemctl, withoutProcesses).values()) {
+            // The unit has imported a pool, and its export has failed. It is inactive all the same, while the kernel
+            // can still write.
             if (unit.hasFailedToStop()) {
                 throw new IOException(unit.id() + " has no process that could be killed, and its stop has failed");
             }
@@ -70,6 +72,8 @@ final class EscapeCheck {
                 .filter(unit ->
                         unit.record().confinement().level() == Confinement.Level.UNKNOWN && unit.firstStartMicros() > 0)
                 .min(Comparator.comparingLong(UnitFamilyStatus::firstStartMicros));
+        // A program that runs as root may have asked Docker or systemd to run something. That cannot be traced to it,
+        // so any cgroup that is younger than the unit counts as its work.
         if (oldest.isPresent()) {
             Set<Path> directories =
                     guarded.stream().map(ControlGroup::directory).collect(Collectors.toSet());

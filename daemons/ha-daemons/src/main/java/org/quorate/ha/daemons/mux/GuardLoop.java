@@ -133,6 +133,8 @@ final class GuardLoop implements Guard.Host {
         if (!guard.usesDevice() && around.device().descriptor() >= 0) {
             disarmUnreliableDevice();
         }
+        // An LRM under locks has hung or died, and its services still run. The master takes them over when the lock
+        // expires, so the device must expire first, however healthy the leases are.
         if (around.mayFeed().getAsBoolean()) {
             feed();
         }
@@ -180,12 +182,16 @@ final class GuardLoop implements Guard.Host {
         } catch (IOException e) {
             around.log().log(Level.WARNING, "watchdog update failed: " + e.getMessage());
         }
+        // The guard derives from the timeout when to stop feeding. If it missed a longer one, even after a failed call,
+        // the reset would come after the end of the lease.
         if (around.device().timeouts().present() != before) {
             guard.timeoutSet(around.device().timeouts().present(), now());
         }
     }
 
     private GuardStatus handle(GuardRequest request) {
+        // The marker comes before the services. If the guard crashed without it, a restarted one would feed the device
+        // and never contain them.
         if (request instanceof GuardRequest.Run && !mark(true)) {
             return refusal();
         }

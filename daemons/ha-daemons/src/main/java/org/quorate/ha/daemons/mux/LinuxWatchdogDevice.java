@@ -64,6 +64,8 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
             file.keepAlive();
             return new LinuxWatchdogDevice(file, timeouts);
         } catch (IOException unsuitable) {
+            // Opening the device has armed it. The guard goes on with another one, and this one would reset a healthy
+            // node.
             file.disarmAndClose();
             throw unsuitable;
         }
@@ -86,6 +88,8 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
         } catch (PosixException e) {
             throw new IOException("watchdog set timeout: " + e.errnoText(), e);
         }
+        // A driver may round the timeout up. The node would then still run its services when the master takes them
+        // over.
         if (taken < MIN_TIMEOUT_SECONDS || taken > TIMEOUT_SECONDS) {
             throw new IOException("watchdog set timeout: the device has taken " + taken + " s, but fencing needs "
                     + MIN_TIMEOUT_SECONDS + " to " + TIMEOUT_SECONDS + " s");
@@ -126,7 +130,8 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
             file.keepAlive();
             return;
         }
-        // Linux restarts the timer with each new timeout.
+        // Linux restarts the timer with each new timeout. If a call fails, the device may have either timeout, and the
+        // guard must assume the longer one to stop feeding in time.
         timeouts = timeouts.withPresent(Math.max(timeoutSeconds, timeouts.present()));
         file.setTimeoutSeconds(timeoutSeconds);
         timeouts = timeouts.withPresent(file.timeoutSeconds());

@@ -94,6 +94,8 @@ public final class WatchdogMuxMain {
 
     private boolean start(OptionalInt inherited) throws IOException {
         GuardFiles files = GuardFiles.create(GuardFrames.DIRECTORY);
+        // The previous guard has crashed with a client or a lease, and the master counts on the reset. This process
+        // knows neither, so by feeding the device it would keep the services running beside their successors.
         if (Files.exists(ACTIVE_MARKER) || (inherited.isEmpty() && files.isLeased())) {
             throw new IOException("watchdog active - unable to restart watchdog-mux");
         }
@@ -128,6 +130,8 @@ public final class WatchdogMuxMain {
                     journal::log,
                     this::record));
             try {
+                // A client takes its connection as proof that it will be reset, and would start services under a device
+                // that never fires.
                 if (device.isReliable()) {
                     clients.listen();
                 }
@@ -140,6 +144,8 @@ public final class WatchdogMuxMain {
                 GuardControlServer.start(GuardFrames.SOCKET, guard::ask, line -> journal.log(Level.NOTICE, line));
                 files.endUpgrade(true);
             } catch (IOException e) {
+                // If this is an upgrade, services may run under the lease, and no guard is left to contain them. The
+                // device must then stay armed.
                 if (!files.isLeased()) {
                     device.disarm();
                 }
@@ -196,6 +202,9 @@ public final class WatchdogMuxMain {
 
     private boolean stop(WatchdogMuxServer clients, WatchdogDevice device, boolean isRetired) throws IOException {
         Files.deleteIfExists(GuardFrames.SOCKET);
+        // Somebody stops the guard while an LRM relies on it, or while a service has survived its kill. If the node
+        // were then cut off, nothing would end its services before the takeover. The exit leaves the device armed,
+        // which resets the node.
         if (!clients.stopListening() || !isRetired) {
             report(
                     Level.ERROR,
@@ -217,6 +226,8 @@ public final class WatchdogMuxMain {
             if (isOverdue) {
                 throw new IOException("too few guards grant the longer lease that the new program needs for its start");
             }
+            // The successor would not know a client of this process, and would go on feeding the device after that
+            // client has hung.
             if (!clients.isActive() && !guard.handOver()) {
                 return false;
             }
@@ -258,7 +269,8 @@ public final class WatchdogMuxMain {
             MemoryLock.unlimit();
             MemoryLock.lockAll();
             if (isArmed) {
-                // Unlike the thread of ResidentCode.lock, this one keeps the real-time priority, as all threads of the guard must.
+                // Unlike the thread of ResidentCode.lock, this one keeps the real-time priority, as all threads of the
+                // guard must.
                 Thread.ofPlatform().daemon().name("resident code").start(() -> ResidentCode.lockAndWait(onFailure));
             } else {
                 ResidentCode.lockAndWait(onFailure);

@@ -99,6 +99,8 @@ final class WatchdogMuxServer implements AutoCloseable {
         if (length > 0) {
             clientTable.receive(client.fd(), buffer, length, clock.getAsLong());
         } else if (length != -Errno.EAGAIN && length != -Errno.EINTR) {
+            // An LRM that is killed closes its socket too, but its services run on. The table ends the feeding unless
+            // the client's last byte has released the watchdog.
             clientTable.disconnect(client.fd());
             clients.remove(client.fd());
             epoll.remove(client.fd());
