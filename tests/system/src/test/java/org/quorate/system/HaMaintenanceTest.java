@@ -34,6 +34,8 @@ class HaMaintenanceTest extends HaMachinesTestBase {
         List<String> units = unitsOn(machine);
         assertThat(units).isNotEmpty();
         shutDown(machine, "reboot");
+        // The guard disarms the device. systemd then arms it for the rest of a reboot, because of RebootWatchdogSec=.
+        assertThat(machine.watchdogEvents()).containsSequence("armed", "disarmed", "armed", "abandoned");
         units.forEach(unit -> awaitState(unit, "freeze"));
         machine.bootAgain();
         awaitAllServices();
@@ -47,6 +49,7 @@ class HaMaintenanceTest extends HaMachinesTestBase {
     void servicesLeaveAMachineThatIsShutDown() throws IOException {
         BootedMachine machine = busiestFollower();
         assertRecovered("shutdown", machine, () -> shutDown(machine, "poweroff"));
+        assertThat(machine.watchdogEvents()).endsWith("armed", "disarmed");
         bootAndRejoin(machine);
     }
 
