@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.check.ha.FakeHaCluster;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -189,7 +188,7 @@ class MissingFactsTest {
 
     /** Returns the steps of a command that changes something, without the options that give ssh a host key. */
     private static Stream<String> changes(Finding finding) {
-        return finding.command().isEmpty() || finding.risk().equals(CommandRisk.ONLY_READS.text())
+        return finding.command().isEmpty() || finding.risk().equals("nothing; the command only reads")
                 ? Stream.empty()
                 : Stream.of(finding.command()
                                 .replaceAll("-o ('[^']*'|\\S+) ", "")

@@ -2,7 +2,6 @@ package org.quorate.agent.acts;
 
 import java.util.Optional;
 import org.quorate.diagnosis.fact.HaClusterState;
-import org.quorate.diagnosis.fact.HaGuardFacts;
 import org.quorate.diagnosis.fact.HaUse;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
@@ -91,19 +90,14 @@ final class LocalHaState {
 
     /** Returns why stopping corosync may reset this node, or an empty string if no watchdog depends on it. A lease does not. */
     String resetRisk() {
-        HaClusterState state = facts.haState().orElse(null);
-        if (state == null) {
-            return "";
-        }
-        boolean isMaster =
-                state.master().equals(name) && !state.disarm().equals("disarmed") && !state.masterNeedsNoWatchdog();
-        return isMaster
-                        || state.node(name)
-                                .filter(node -> node.armed() && !node.hasGuard(HaGuardFacts::leased))
-                                .isPresent()
-                ? (isMaster ? "This node is the HA master" : "This node has armed its watchdog")
-                        + ", so it may be reset about a minute after corosync has stopped. To avoid that, stop its HA daemons first."
-                : "";
+        return facts.haState()
+                .filter(state -> state.mayResetWithoutQuorum(name))
+                .map(
+                        state -> (state.hasWatchdogAsMaster(name)
+                                        ? "This node is the HA master"
+                                        : "This node has armed its watchdog")
+                                + ", so it may be reset about a minute after corosync has stopped. To avoid that, stop its HA daemons first.")
+                .orElse("");
     }
 
     private Optional<HaClusterState> commandable() {

@@ -158,12 +158,16 @@ public record ClusterFacts(
      */
     public boolean hasLateAnswer() {
         return nodes().stream().anyMatch(node -> PreflightFacts.arePendingOn(node.facts()))
-                || answers.stream()
-                        .anyMatch(answer -> answer.facts() == null
-                                && answer.failure().contains(NodeFacts.LATE)
-                                && (isIn(answer.id())
-                                        || own.facts().echoes().stream()
-                                                .anyMatch(ping -> ping.node() == answer.id() && ping.answered() > 0)));
+                || answers.stream().anyMatch(this::isRunningButLate);
+    }
+
+    /** Returns whether a node has missed the deadline, although it is a member or answers pings. */
+    public boolean isRunningButLate(NodeQueryResult answer) {
+        return answer.facts() == null
+                && answer.failure().contains(NodeFacts.LATE)
+                && (isIn(answer.id())
+                        || own.facts().echoes().stream()
+                                .anyMatch(ping -> ping.node() == answer.id() && ping.answered() > 0));
     }
 
     /** Returns the time of collection by the local clock, in ms since the epoch. */

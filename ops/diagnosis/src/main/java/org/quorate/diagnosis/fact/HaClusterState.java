@@ -258,7 +258,29 @@ public record HaClusterState(
         return !noTakeover.isEmpty() && !isPowerFenced;
     }
 
+    /** Returns whether HA is disarmed, or on its way there. */
     public boolean isDisarmed() {
         return !disarm.isEmpty();
+    }
+
+    /** Returns whether all nodes have released their watchdogs. */
+    public boolean isFullyDisarmed() {
+        return disarm.equals("disarmed");
+    }
+
+    /**
+     * Returns whether a watchdog may reset the node about a minute after its /etc/pve has become read-only. A lease does not depend on
+     * /etc/pve. An old status counts too: a node whose LRM has died, or cannot write its status, may still hold its watchdog.
+     */
+    public boolean mayResetWithoutQuorum(String name) {
+        return hasWatchdogAsMaster(name)
+                || node(name)
+                        .filter(node -> node.armed() && !node.hasGuard(HaGuardFacts::leased))
+                        .isPresent();
+    }
+
+    /** Returns whether the node is the master, and has opened a watchdog for that. */
+    public boolean hasWatchdogAsMaster(String name) {
+        return master.equals(name) && !isFullyDisarmed() && !masterNeedsNoWatchdog();
     }
 }

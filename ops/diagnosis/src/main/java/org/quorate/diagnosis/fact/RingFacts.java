@@ -76,4 +76,9 @@ public record RingFacts(
      * @param queued the number of messages that it has not read
      */
     public record Client(long pid, String name, long queued) {}
+
+    /** Returns whether the other members would be below quorum without this one. */
+    public boolean needsVoteOf(long node) {
+        return votes != null && votes.total() - votes.ofMembers().getOrDefault(node, 1L) < votes.quorum();
+    }
 }

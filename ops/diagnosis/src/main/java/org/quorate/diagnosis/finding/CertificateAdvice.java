@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.finding;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import org.quorate.diagnosis.fact.RespondingNode;
 
 /** The advice for a node whose HTTPS certificate or key is unusable. */
@@ -7,7 +9,7 @@ public final class CertificateAdvice {
     private CertificateAdvice() {}
 
     /** @param isCustom whether the operator has installed the certificate, so that the cluster cannot issue another */
-    public static void give(DoctorCheckContext exam, RespondingNode node, FindingBuilder finding, boolean isCustom) {
+    public static void give(RespondingNode node, FindingBuilder finding, boolean isCustom) {
         String custom = "pveproxy-ssl.pem and pveproxy-ssl.key in /etc/pve/nodes/" + node.name();
         if (isCustom) {
             finding.suggestFix(
@@ -17,15 +19,12 @@ public final class CertificateAdvice {
         } else {
             finding.suggestFix(
                     "Issue a new certificate for the node. If it has " + custom + ", correct those instead.",
-                    new CommandRisk(
-                            "the node's certificate; clients that have pinned its fingerprint must accept the new one"),
-                    exam.commands()
-                            .on(
-                                    node.id(),
-                                    "pvecm updatecerts --force"
-                                            + (node.facts().unit("pveproxy").isPresent()
-                                                    ? " && systemctl try-reload-or-restart pveproxy"
-                                                    : "")));
+                    FixSteps.RENEW_CERTIFICATE
+                            .then(change("systemctl try-reload-or-restart pveproxy")
+                                    .onlyIf(node.facts().unit("pveproxy").isPresent()))
+                            .losing(
+                                    "the node's certificate; clients that have pinned its fingerprint must accept the new one")
+                            .on(node.id()));
         }
     }
 }

@@ -101,7 +101,7 @@ public final class DoctorCheckContext {
         Optional<HaCommandReview> review = HaOverview.of(cluster).map(HaCommandReview::new);
         return ranked.stream()
                 .filter(draft -> showsConsequences || !isPremature.test(draft))
-                .map(draft -> preconditions.apply(draft.finish(), !draft.observation.subjects.isEmpty()))
+                .map(draft -> preconditions.apply(draft.finish(cluster), !draft.observation.subjects.isEmpty()))
                 .map(finding -> review.map(ha -> ha.apply(finding)).orElse(finding))
                 .toList();
     }

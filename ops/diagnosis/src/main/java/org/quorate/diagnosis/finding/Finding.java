@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  * @param headline what is wrong
  * @param evidence the observations that support the finding
  * @param advice what to do, in words
- * @param command a command for a root shell on the local node; empty if manual action is needed
+ * @param fix the steps of the command
+ * @param command the steps for a root shell on the local node; empty if manual action is needed
  * @param risk what the command can lose; empty without a command
  * @param symptoms the findings that follow from this one, and are therefore not reported on their own
  */
@@ -23,6 +24,7 @@ public record Finding(
         String headline,
         List<String> evidence,
         String advice,
+        FixStep fix,
         String command,
         String risk,
         List<Symptom> symptoms) {
@@ -34,7 +36,7 @@ public record Finding(
     public record Symptom(
             String code, Severity severity, long node, String headline, List<String> evidence, boolean isMalfunction) {}
 
-    /** Creates a finding without symptoms. */
+    /** Creates a finding without steps and symptoms. */
     public Finding(
             String code,
             Severity severity,
@@ -45,8 +47,9 @@ public record Finding(
             String advice,
             String command,
             String risk) {
-        this(code, severity, stage, node, headline, evidence, advice, command, risk, List.of());
+        this(code, severity, stage, node, headline, evidence, advice, FixSteps.NONE, command, risk, List.of());
     }
+
     /** Returns whether both findings are of one check, and tell the operator to do the same. */
     public boolean hasSameFix(Finding other) {
         return code.equals(other.code) && advice.equals(other.advice) && command.equals(other.command);
@@ -55,19 +58,25 @@ public record Finding(
     /** Returns this finding as a note, with one more line of evidence. */
     Finding asNote(String why) {
         List<String> extended = Stream.concat(evidence.stream(), Stream.of(why)).toList();
-        return new Finding(code, Severity.NOTE, stage, node, headline, extended, advice, command, risk, symptoms);
+        return new Finding(code, Severity.NOTE, stage, node, headline, extended, advice, fix, command, risk, symptoms);
     }
 
-    Finding withRisk(String otherRisk) {
-        return withFix(advice, command, otherRisk);
-    }
-
-    public Finding withFix(String otherAdvice, String otherCommand, String otherRisk) {
+    public Finding withFix(String otherAdvice, FixStep otherFix, String otherCommand, String otherRisk) {
         return new Finding(
-                code, severity, stage, node, headline, evidence, otherAdvice, otherCommand, otherRisk, symptoms);
+                code,
+                severity,
+                stage,
+                node,
+                headline,
+                evidence,
+                otherAdvice,
+                otherFix,
+                otherCommand,
+                otherRisk,
+                symptoms);
     }
 
     public Finding withoutCommand(String otherAdvice) {
-        return withFix(otherAdvice, "", "");
+        return withFix(otherAdvice, FixSteps.NONE, "", "");
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
 
@@ -32,8 +33,7 @@ public final class FindingBuilder {
     private final String headline;
     private final List<String> evidence = new ArrayList<>();
     private String advice = "";
-    private String command = "";
-    private String risk = "";
+    private FixStep fix = FixSteps.NONE;
     private @Nullable String replacedFix;
 
     /** The only node that this transition disturbs; 0 if it can disturb all. */
@@ -124,15 +124,10 @@ public final class FindingBuilder {
         advice = words;
     }
 
-    /**
-     * Sets the advice and the suggested command.
-     *
-     * @param commands the commands, which run in sequence until one fails; see {@link FixCommandBuilder}
-     */
-    public void suggestFix(String words, CommandRisk canLose, String... commands) {
+    /** Sets the advice and the steps of the suggested command. */
+    public void suggestFix(String words, FixStep steps) {
         advice = words;
-        command = String.join(" && ", commands);
-        risk = command.isEmpty() ? "" : canLose.text();
+        fix = steps;
     }
 
     boolean isTransition() {
@@ -169,7 +164,9 @@ public final class FindingBuilder {
                 observation.root().isPurpose());
     }
 
-    Finding finish() {
+    Finding finish(ClusterFacts cluster) {
+        String command = FixRenderer.forQuorate(cluster).render(fix).orElseThrow();
+        String risk = command.isEmpty() ? "" : new FixCost(cluster, new FixEffects(cluster, fix)).text();
         Finding finding = new Finding(
                 check.code(),
                 severity,
@@ -178,17 +175,14 @@ public final class FindingBuilder {
                 TextFormatting.printable(headline),
                 evidence.stream().map(TextFormatting::printable).toList(),
                 TextFormatting.printable(advice),
+                fix,
                 command,
                 TextFormatting.printable(risk),
                 symptoms.stream().map(FindingBuilder::asSymptom).toList());
         if (replacedFix != null) {
             return finding.withoutCommand(TextFormatting.printable(replacedFix));
         }
-        if (FixCommandBuilder.needsTerminal(command)) {
-            return finding.withoutCommand(
-                    finding.advice()
-                            + " An ssh login by key would hang with /etc/pve on that node, so run 'quorate doctor' at its console for the command.");
-        }
+
         // A command in which a character was replaced would act on something else than the check has meant.
         return TextFormatting.printable(command).equals(command) && command.indexOf('\uFFFD') < 0
                 ? finding

@@ -1,9 +1,11 @@
 package org.quorate.diagnosis.finding;
 
+import static org.quorate.diagnosis.finding.FixEffect.General.DISTURBS_CLUSTER;
+import static org.quorate.diagnosis.finding.FixEffect.General.NEEDS_ALL_NODES;
+import static org.quorate.diagnosis.finding.FixEffect.General.NEEDS_QUORUM;
+
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.ClusterFacts;
@@ -17,81 +19,63 @@ import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.fact.TrustFacts;
 
 /**
- * Withholds a command that cannot work now, or that the facts are not enough to justify. It reads the shell command
- * itself, so that no check can forget a precondition. {@link HaCommandReview} does the same for HA.
+ * Withholds a command that cannot work now, or that the facts are not enough to justify. It goes by the effects of the steps, so that
+ * no check can forget a precondition. {@link HaCommandReview} does the same for HA.
  */
 record FixPreconditions(ClusterFacts cluster) {
-    private static final Pattern ACTS_ON_UNIT = Pattern.compile(
-            "systemctl (start|restart|stop|thaw|set-property) (corosync|pve-cluster|quorate-api|quorate-ha|watchdog-mux)(?![\\w-])");
-    private static final Pattern STARTS = Pattern.compile("systemctl (start|enable --now) |corosync -c |\\bpmxcfs'?$");
-
-    /** Matches what can disturb the other nodes too. */
-    private static final Pattern DISRUPTS = Pattern.compile(
-            "systemctl (restart|stop|disable --now) |restart-daemons|cfgtool -[RH]|quorumtool -e|corosync\\.conf|authkey|/etc/hosts|pvecm (leave|delnode|qdevice)|rm -r ");
-
-    private static final Pattern NEEDS_QUORUM = Pattern.compile(
-            ">/etc/pve/|rm -r '?/etc/pve/|pvecm (updatecerts|delnode|qdevice|rotate|invite)|ha-manager (set|cleanup|crm-command)");
-
     /** @param isSymptom whether the finding could have a cause, which a missing fact may hide */
     Finding apply(Finding finding, boolean isSymptom) {
         if (finding.command().isEmpty() || cluster.localDirOption() != null) {
             return finding;
         }
+        FixEffects effects = new FixEffects(cluster, finding.fix());
         List<NodeQueryResult> logins = cluster.answers().stream()
-                .filter(node -> logsIn(finding.command(), node))
+                .filter(node ->
+                        node.id() != cluster.own().id() && effects.nodes().contains(node.id()))
                 .toList();
-        boolean changes = !finding.risk().equals(CommandRisk.ONLY_READS.text());
-        List<RespondingNode> targets = cluster.node(finding.node())
-                .map(List::of)
-                .orElseGet(() -> logins.isEmpty()
-                        ? List.of(cluster.own())
-                        : logins.stream()
-                                .flatMap(node -> cluster.node(node.id()).stream())
-                                .toList());
-        List<Long> unexamined = changes ? unexamined(finding.command(), targets, isSymptom) : List.of();
+        if (logins.stream().anyMatch(FixPreconditions::isMountSilent)) {
+            return finding.withoutCommand(
+                    finding.advice()
+                            + " An ssh login by key would hang with /etc/pve on that node, so run 'quorate doctor' at its console for the command.");
+        }
+        List<Long> unexamined = effects.onlyReads() ? List.of() : unexamined(finding, effects, isSymptom);
         if (!unexamined.isEmpty()) {
             return finding.withoutCommand(TextFormatting.printable(
                     (isSymptom ? "" : finding.advice() + ' ') + MissingFacts.advice(cluster, unexamined)));
         }
-        return Stream.concat(
+        return Stream.of(
                         logins.stream().map(this::loginObstacle),
-                        changes
-                                ? Stream.concat(
-                                        targets.stream().map(node -> unitObstacle(finding.command(), node)),
-                                        Stream.of(quorumObstacle(finding.command(), logins)))
-                                : Stream.empty())
-                .flatMap(Optional::stream)
+                        effects.unitCalls().stream().map(call -> unitObstacle(call, effects)),
+                        Stream.of(quorumObstacle(effects)))
+                .flatMap(obstacles -> obstacles.flatMap(Optional::stream))
                 .findFirst()
                 .map(why -> finding.withoutCommand(
                         finding.advice() + " The command is not shown, because " + TextFormatting.printable(why) + '.'))
                 .orElse(finding);
     }
 
-    private boolean logsIn(String command, NodeQueryResult node) {
-        return node.id() != cluster.own().id()
-                && Pattern.compile("root@\\[?" + Pattern.quote(node.address()) + "([\\]' ]|:/)")
-                        .matcher(command)
-                        .find();
+    /** Root's authorized_keys is stored in /etc/pve, so sshd hangs with the mount. */
+    private static boolean isMountSilent(NodeQueryResult node) {
+        return Optional.ofNullable(node.facts())
+                .map(NodeFacts::tree)
+                .filter(tree -> tree.state() == PmxcfsFacts.State.SILENT)
+                .isPresent();
     }
 
-    private List<Long> unexamined(String command, List<RespondingNode> targets, boolean isSymptom) {
-        boolean disrupts = DISRUPTS.matcher(command).find();
-        List<RespondingNode> needed = disrupts
-                ? cluster.nodes()
-                : isSymptom || STARTS.matcher(command).find() ? targets : List.of();
-        Stream<Long> late = cluster.answers().stream()
+    private List<Long> unexamined(Finding finding, FixEffects effects, boolean isSymptom) {
+        boolean disrupts = effects.has(DISTURBS_CLUSTER) || effects.any(FixEffect.Stops.class::isInstance);
+        boolean needsTargets = isSymptom || effects.any(FixEffect.Starts.class::isInstance);
+        Stream<Long> incomplete = cluster.nodes().stream()
                 .filter(node -> disrupts
-                        && node.facts() == null
-                        && node.failure().contains(NodeFacts.LATE)
-                        && (cluster.isIn(node.id()) || pings(node).anyMatch(ping -> ping.answered() > 0)))
+                        || (needsTargets
+                                && (node.id() == finding.node()
+                                        || effects.nodes().contains(node.id()))))
+                .filter(node -> !MissingFacts.areDaemonsExamined(cluster, node))
+                .map(RespondingNode::id);
+        Stream<Long> late = cluster.answers().stream()
+                .filter(node -> disrupts && cluster.isRunningButLate(node))
                 .map(NodeQueryResult::id);
-        return Stream.concat(
-                        needed.stream()
-                                .filter(node -> !MissingFacts.areDaemonsExamined(cluster, node))
-                                .map(RespondingNode::id),
-                        late)
-                .sorted()
-                .toList();
+        return Stream.concat(incomplete, late).sorted().toList();
     }
 
     private Stream<PingResult> pings(NodeQueryResult node) {
@@ -120,32 +104,31 @@ record FixPreconditions(ClusterFacts cluster) {
                 .isPresent();
     }
 
-    private static Optional<String> unitObstacle(String command, RespondingNode node) {
-        Matcher step = ACTS_ON_UNIT.matcher(command);
-        while (step.find()) {
-            String unit = step.group(2);
-            if (!node.facts().mayHaveUnit(unit)) {
-                return Optional.of(node + " has no " + unit + ".service");
-            }
-            if (step.group(1).endsWith("start")
-                    && node.facts().unit(unit).filter(SystemdUnitFacts::masked).isPresent()
-                    && !command.contains("unmask " + unit)) {
-                return Optional.of(unit + ".service is masked on " + node + "; unmask it first");
-            }
+    private Optional<String> unitObstacle(FixEffects.UnitCall call, FixEffects effects) {
+        RespondingNode node = cluster.node(call.node()).orElse(null);
+        String unit = call.unit();
+        if (node == null) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        if (!node.facts().mayHaveUnit(unit)) {
+            return Optional.of(node + " has no " + unit + ".service");
+        }
+        boolean staysMasked =
+                node.facts().unit(unit).filter(SystemdUnitFacts::masked).isPresent()
+                        && !effects.unitCalls().contains(new FixEffects.UnitCall(node.id(), Systemctl.UNMASK, unit));
+        return call.verb().starts() && staysMasked
+                ? Optional.of(unit + ".service is masked on " + node + "; unmask it first")
+                : Optional.empty();
     }
 
-    private Optional<String> quorumObstacle(String command, List<NodeQueryResult> logins) {
-        // A command of several steps runs the one that needs quorum on a node that its check has chosen for that.
-        Stream<RespondingNode> places = Stream.concat(
-                logins.stream().flatMap(node -> cluster.node(node.id()).stream()),
-                logins.isEmpty() || command.contains(" && ") ? Stream.of(cluster.own()) : Stream.empty());
-        if (NEEDS_QUORUM.matcher(command).find()
-                && places.noneMatch(node -> node.facts().isTreeWritable())) {
+    private Optional<String> quorumObstacle(FixEffects effects) {
+        if (effects.nodesWith(NEEDS_QUORUM).stream()
+                .anyMatch(id -> cluster.node(id)
+                        .filter(node -> node.facts().isTreeWritable())
+                        .isEmpty())) {
             return Optional.of("it needs quorum and a writable /etc/pve");
         }
-        return command.contains("pvecm rotate") && !cluster.answers().stream().allMatch(node -> cluster.isIn(node.id()))
+        return effects.has(NEEDS_ALL_NODES) && !cluster.answers().stream().allMatch(node -> cluster.isIn(node.id()))
                 ? Optional.of("it needs all nodes")
                 : Optional.empty();
     }

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.finding;
 
+import static org.quorate.diagnosis.finding.FixEffect.General.NEEDS_QUORUM;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -11,28 +13,40 @@ import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.ha.ServiceIds;
 
-/** Builds the shell commands that the findings about high availability suggest. */
+/** Builds the steps that the findings about high availability suggest. */
 public final class HaFixCommands {
     /** What the command of {@link #startDaemons} can lose. */
-    public static final CommandRisk STARTS_DAEMONS = new CommandRisk(
-            "nothing at once; HA then starts and stops services as configured, and can reset the node if it loses quorum");
+    public static final String STARTS_DAEMONS =
+            "nothing at once; HA then starts and stops services as configured, and can reset the node if it loses quorum";
 
     private static final int MAX_NAMED = 5;
 
     private final HaOverview overview;
-    private final FixCommandBuilder commands;
 
     public HaFixCommands(HaOverview overview) {
         this.overview = overview;
-        this.commands = new FixCommandBuilder(overview.cluster());
     }
 
-    /** Returns a call of {@code ha-manager} on a node that has quorum. The form with {@code quorate} also works on Proxmox VE. */
-    public String haManager(String words) {
-        return commands.on(
-                overview.source().id(),
-                "quorate ha-manager"
-                        + Objects.requireNonNullElse(overview.cluster().localDirOption(), "") + ' ' + words);
+    /** Returns a query of {@code ha-manager} that only Quorate has. It runs on a node that has quorum, as all calls here do. */
+    public FixStep query(String words) {
+        return FixTool.QUORATE.read(haManager(words)).on(overview.source().id());
+    }
+
+    public FixStep explain(String sid) {
+        return query("explain " + word(sid));
+    }
+
+    /** Returns a change with {@code ha-manager}. Where Quorate is installed, the form with {@code quorate} also works on Proxmox VE. */
+    public FixStep change(FixTool tool, String words) {
+        return FixTool.QUORATE
+                .change(haManager(words), NEEDS_QUORUM)
+                .orWithoutQuorate(tool.change("ha-manager " + words, NEEDS_QUORUM))
+                .on(overview.source().id());
+    }
+
+    private String haManager(String words) {
+        return "quorate ha-manager"
+                + Objects.requireNonNullElse(overview.cluster().localDirOption(), "") + ' ' + words;
     }
 
     /** Returns a service id as one shell word that cannot be read as an option. */
@@ -45,33 +59,26 @@ public final class HaFixCommands {
         return TextFormatting.quoted(sid.replaceFirst("^-", "_"));
     }
 
-    /** Returns the command that starts the HA daemons of a node, or an empty string if it has no known unit that is stopped. */
-    public String startDaemons(String name) {
+    /** Returns the command that starts the HA daemons of a node, which is empty if it has no known unit that is stopped. */
+    public FixStep startDaemons(String name) {
         long id = overview.id(name);
         List<SystemdUnitFacts> units = overview.cluster().node(id).stream()
                 .flatMap(node -> node.facts().haUnits().stream())
                 .filter(unit -> !unit.isActive())
                 .toList();
-        return units.isEmpty()
-                ? ""
-                : commands.on(
-                        id,
-                        units.stream()
-                                        .filter(SystemdUnitFacts::masked)
-                                        .map(unit -> "systemctl unmask " + unit.name() + " && ")
-                                        .collect(Collectors.joining())
-                                + "systemctl start "
-                                + String.join(
-                                        " ",
-                                        units.stream()
-                                                .map(SystemdUnitFacts::name)
-                                                .toList()));
+        FixStep start = new FixStep.OfUnits(
+                Systemctl.START, units.stream().map(SystemdUnitFacts::name).toList(), "");
+        return FixSteps.all(units.stream().map(FixSteps::unmask))
+                .then(start)
+                .losing(STARTS_DAEMONS)
+                .on(id)
+                .onlyIf(!units.isEmpty());
     }
 
     /** Returns the command that shows what a service and its manager have logged on a node. */
-    public String journal(String node, String sid) {
+    public FixStep journal(String node, String sid) {
         if (overview.cluster().localDirOption() != null) {
-            return haManager("explain " + word(sid));
+            return explain(sid);
         }
         Stream<String> own = overview
                 .local(node)
@@ -80,23 +87,25 @@ public final class HaFixCommands {
                 .filter(unit -> !unit.isEmpty())
                 .or(() -> ServiceIds.unitOf(sid))
                 .stream();
-        Stream<String> managers = overview.cluster()
+        List<String> managers = overview.cluster()
                 .node(overview.id(node))
-                .map(each -> each.facts().haUnits().stream().map(SystemdUnitFacts::name))
-                .orElseGet(() -> Stream.of(SystemdUnitFacts.HA));
-        return commands.on(
-                overview.id(node),
-                Stream.concat(own, managers)
+                .map(each -> each.facts().haUnits().stream()
+                        .map(SystemdUnitFacts::name)
+                        .toList())
+                .orElse(List.of(SystemdUnitFacts.HA));
+        return (managers.contains(SystemdUnitFacts.HA) ? FixTool.QUORATE : FixTool.SYSTEM)
+                .read(Stream.concat(own, managers.stream())
                         .map(unit -> " -u " + word(unit))
-                        .collect(Collectors.joining("", "journalctl --no-pager -n 60", "")));
+                        .collect(Collectors.joining("", "journalctl --no-pager -n 60", "")))
+                .on(overview.id(node));
     }
 
     /** Returns the command that lets a unit continue which is paused or frozen. */
-    public String resume(long node, HaLocalFacts.Impediment stall) {
-        return commands.on(
-                node,
-                (stall.kind().equals(HaLocalFacts.Impediment.FROZEN) ? "systemctl thaw " : "systemctl kill -s CONT ")
-                        + word(stall.object()));
+    public static FixStep resume(long node, HaLocalFacts.Impediment stall) {
+        String verb = stall.kind().equals(HaLocalFacts.Impediment.FROZEN) ? "thaw " : "kill -s CONT ";
+        return FixSteps.toolOf(stall.object())
+                .change("systemctl " + verb + word(stall.object()))
+                .on(node);
     }
 
     /** Names a few services and counts the others, as in {@code a, b and 7 more}. */

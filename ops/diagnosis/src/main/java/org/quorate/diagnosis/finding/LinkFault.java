@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.finding;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -149,14 +151,12 @@ public record LinkFault(int link, long node, List<Long> others, List<String> evi
      * Returns a command that shows the statistics of the interface on the blamed node, or on the local node if the
      * blamed one did not answer.
      */
-    public String statisticsCommand(DoctorCheckContext exam) {
+    public FixStep statisticsCommand(DoctorCheckContext exam) {
         RespondingNode at = exam.cluster().node(node).orElse(exam.cluster().own());
-        return exam.commands()
-                .on(
-                        at.id(),
-                        at.facts()
-                                .adapter(link)
-                                .map(each -> "ip -s -s link show dev " + TextFormatting.quoted(each.name()))
-                                .orElse("ip -s link"));
+        return read(at.facts()
+                        .adapter(link)
+                        .map(each -> "ip -s -s link show dev " + TextFormatting.quoted(each.name()))
+                        .orElse("ip -s link"))
+                .on(at.id());
     }
 }

@@ -173,9 +173,8 @@ public record NodeMismatch(RespondingNode node, String value, RespondingNode mod
                 .because(node.name() + " has " + value + ", " + model.name() + " has " + modelValue)
                 .because("its file was changed at " + exam.when(node, conf.changedMs()));
         findingBuilder.suggestFix(
-                "Copy corosync.conf from " + model.name() + ".",
-                exam.commands().riskOfTakeConf(node, model),
-                exam.commands().takeConf(node, model));
+                "Copy corosync.conf from " + model.name() + ".", exam.commands().takeConf(node, model));
+
         return findingBuilder;
     }
 }

@@ -1,6 +1,9 @@
 package org.quorate.diagnosis.finding;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
 
 /** Advises how a pmxcfs that has been on its own can rejoin the cluster without replacing the cluster's files. */
 public final class PmxcfsRejoin {
@@ -12,10 +15,10 @@ public final class PmxcfsRejoin {
      * Advises moving the node's database aside, so that it takes the files of the others. There is no command unless another node
      * with quorum has them.
      *
-     * @param stop a command that ends a pmxcfs outside the service, followed by {@code &&}; empty if there is none
+     * @param stop the step that ends a pmxcfs outside the service, if there is one
      */
     public static void withNewDatabase(
-            DoctorCheckContext exam, RespondingNode node, FindingBuilder finding, String stop) {
+            DoctorCheckContext exam, RespondingNode node, FindingBuilder finding, FixStep stop) {
         boolean othersHaveFiles = exam.nodes().stream()
                 .filter(other -> other.id() != node.id())
                 .flatMap(other -> SharedTree.on(other).stream())
@@ -34,18 +37,22 @@ public final class PmxcfsRejoin {
         String aside = STATE + "/backup/aside-" + node.facts().takenMs() / 1000;
         finding.suggestFix(
                 "Move the node's database aside, so that it takes the cluster's files.",
-                new CommandRisk(
-                        "what was written on that node alone; 'quorate fs export --database' reads it from " + aside),
-                exam.commands()
-                        .on(
-                                node.id(),
-                                "systemctl stop pve-cluster && " + stop + "mkdir -p " + aside + " && find " + STATE
+                Systemctl.STOP
+                        .of(SystemdUnitFacts.FILES)
+                        .then(
+                                stop,
+                                change("mkdir -p " + aside + " && find " + STATE
                                         + " -maxdepth 1 \\( -name 'config.db*' -o -name changes \\) -exec mv -t "
-                                        + aside + " {} + && systemctl start pve-cluster"));
+                                        + aside + " {} +"),
+                                Systemctl.START.of(SystemdUnitFacts.FILES))
+                        .losing("what was written on that node alone; 'quorate fs export --database' reads it from "
+                                + aside)
+                        .on(node.id()));
     }
 
-    /** Returns a command that ends a process and waits for it, followed by {@code &&}. */
-    public static String end(long pid) {
-        return "kill " + pid + " && tail --pid " + pid + " -f /dev/null && ";
+    /** Returns a step that ends the pmxcfs with this process id, and waits for it. */
+    public static FixStep end(long pid) {
+        return change(
+                "kill " + pid + " && tail --pid " + pid + " -f /dev/null", new FixEffect.Stops(SystemdUnitFacts.FILES));
     }
 }

@@ -64,6 +64,6 @@ public record PreflightFindings(DoctorCheckContext exam, HaOverview ha, Prefligh
 
     /** Gives advice, with the command that shows the whole forecast. */
     public void advise(FindingBuilder finding, String advice) {
-        finding.suggestFix(advice, CommandRisk.ONLY_READS, new HaFixCommands(ha).haManager("preflight"));
+        finding.suggestFix(advice, new HaFixCommands(ha).query("preflight"));
     }
 }

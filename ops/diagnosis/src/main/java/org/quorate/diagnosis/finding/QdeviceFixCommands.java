@@ -1,5 +1,8 @@
 package org.quorate.diagnosis.finding;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -11,15 +14,15 @@ import org.quorate.diagnosis.fact.QdeviceFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.SuspectFirewallRule;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 
 /** Suggests the repairs of a QDevice. Hosts and names in the commands come from the local node only. */
 public final class QdeviceFixCommands {
-    public static final CommandRisk RESTARTS_QDEVICE = new CommandRisk(
-            "the QDevice's vote on that node for up to 30 s, and quorum if the node depends on that vote");
+    public static final FixStep REMOVE = FixSteps.pvecm(FixTool.PROXMOX, "qdevice remove");
 
-    private static final CommandRisk SETS_UP_AGAIN = new CommandRisk(
-            "the QDevice's vote until the setup has finished, and all custom keys in quorum.device, such as heuristics");
+    private static final String SETS_UP_AGAIN =
+            "the QDevice's vote until the setup has finished, and all custom keys in quorum.device, such as heuristics";
 
     private static final String STORES = "/etc/corosync/qdevice/net";
     private static final int USUAL_PORT = 5403;
@@ -38,11 +41,10 @@ public final class QdeviceFixCommands {
         return written.text("quorum.device.net." + (server == 0 ? "host" : "second_host"));
     }
 
-    /** Returns the command that runs a line on a qnetd host, or none if the local corosync.conf does not name that host. */
-    public String[] onQnetd(int server, String line) {
-        return host(server).isEmpty()
-                ? new String[0]
-                : new String[] {"ssh " + TextFormatting.quoted("root@" + host(server)) + ' ' + line};
+    /** Returns the command that runs a step on a qnetd host, or none if the local corosync.conf does not name that host. */
+    public FixStep onQnetd(int server, FixStep step) {
+        return step.between("ssh " + TextFormatting.quoted("root@" + host(server)) + ' ', "")
+                .onlyIf(!host(server).isEmpty());
     }
 
     /** Suggests copying the store from a node on which it works, or else a new setup. All nodes of a cluster share one key. */
@@ -56,17 +58,20 @@ public final class QdeviceFixCommands {
             setUpAgain(finding, "");
             return;
         }
-        String unpack =
-                "mkdir -p " + STORES + "/new && cd " + STORES + " && tar -x -C new && mv -T --backup=numbered new/"
-                        + name + ' ' + name + " && rmdir new && systemctl restart corosync-qdevice";
+        FixStep pack =
+                read("tar -c -C " + STORES + ' ' + name).on(source.get().node().id());
+        FixStep unpack = change("mkdir -p " + STORES + "/new && cd " + STORES
+                        + " && tar -x -C new && mv -T --backup=numbered new/" + name + ' ' + name + " && rmdir new")
+                .then(Systemctl.RESTART.of(SystemdUnitFacts.DEVICE));
         finding.suggestFix(
                 "Copy the certificate store from " + source.get().node()
                         + ", where it works. The old store is kept as a backup.",
-                RESTARTS_QDEVICE,
-                broken.stream()
-                        .map(each -> exam.commands().on(source.get().node().id(), "tar -c -C " + STORES + ' ' + name)
-                                + " | (" + exam.commands().on(each.node().id(), unpack) + ')')
-                        .toArray(String[]::new));
+                FixSteps.all(broken.stream()
+                        .map(each -> new FixStep.Joined(
+                                "",
+                                " | (",
+                                ")",
+                                List.of(pack, unpack.on(each.node().id()))))));
     }
 
     private static boolean hasGoodStore(QnetdConnection connection, String name) {
@@ -102,7 +107,7 @@ public final class QdeviceFixCommands {
             return;
         }
         QdeviceFacts device = own.facts().device();
-        List<String> commands = device != null && device.invited() ? byInvitation() : bySsh();
+        List<FixStep> commands = device != null && device.invited() ? byInvitation() : bySsh();
         String words = preface + "Set up the QDevice again.";
         if (commands.isEmpty()) {
             finding.suggestFix(words + " 'pvecm help qdevice setup' describes that; remove the old one first.");
@@ -111,8 +116,7 @@ public final class QdeviceFixCommands {
                     words
                             + " The command changes nothing unless root can log in to the qnetd host with its ssh key. A reinstalled host"
                             + " needs that key again, and has a new host key.",
-                    SETS_UP_AGAIN,
-                    commands.toArray(String[]::new));
+                    FixSteps.all(commands.stream()).losing(SETS_UP_AGAIN));
         }
     }
 
@@ -124,18 +128,21 @@ public final class QdeviceFixCommands {
         return "ssh -o BatchMode=yes " + TextFormatting.quoted("root@" + host);
     }
 
-    private List<String> byInvitation() {
+    private List<FixStep> byInvitation() {
         String cluster = written.text("totem.cluster_name");
-        List<String> commands = new ArrayList<>();
-        List<String> setups = new ArrayList<>(List.of("pvecm qdevice remove"));
+        List<FixStep> commands = new ArrayList<>();
+        List<FixStep> setups = new ArrayList<>(List.of(REMOVE));
         for (int server = 0; server < (host(1).isEmpty() ? 1 : 2); server++) {
             if (!host(server).matches("\\w[\\w.:-]*") || !cluster.matches("\\w[\\w.-]*")) {
                 return List.of();
             }
             String token = "token" + (server + 1);
-            commands.add(token + "=$(" + login(host(server)) + " quorate qnetd invite --address " + host(server)
-                    + (port(server) == USUAL_PORT ? "" : " --port " + port(server)) + ' ' + cluster + ')');
-            setups.add("pvecm qdevice setup --invite \"$" + token + '"' + (server == 0 ? force() : " --second"));
+            commands.add(FixTool.QUORATE.change(
+                    token + "=$(" + login(host(server)) + " quorate qnetd invite --address " + host(server)
+                            + (port(server) == USUAL_PORT ? "" : " --port " + port(server)) + ' ' + cluster + ')'));
+            setups.add(FixSteps.pvecm(
+                    FixTool.QUORATE,
+                    "qdevice setup --invite \"$" + token + '"' + (server == 0 ? force() : " --second")));
         }
         commands.addAll(setups);
         return commands;
@@ -147,7 +154,7 @@ public final class QdeviceFixCommands {
     }
 
     /** pvecm accepts only a numeric address, and sets up only one qnetd on the usual port this way. */
-    private List<String> bySsh() {
+    private List<FixStep> bySsh() {
         String address = QnetdConnection.of(own).stream()
                 .limit(1)
                 .map(each -> each.facts().address())
@@ -157,17 +164,19 @@ public final class QdeviceFixCommands {
         return IpAddress.parse(address) == null || !host(1).isEmpty() || port(0) != USUAL_PORT
                 ? List.of()
                 : List.of(
-                        login(address) + " true",
-                        "pvecm qdevice remove",
-                        "pvecm qdevice setup " + TextFormatting.quoted(address) + force());
+                        read(login(address) + " true"),
+                        REMOVE,
+                        FixSteps.pvecm(FixTool.PROXMOX, "qdevice setup " + TextFormatting.quoted(address) + force()));
     }
 
     /** Returns the command that lets qnetd's TCP port pass the chain of this rule, until the firewall is reloaded. */
-    public static String allow(SuspectFirewallRule rule, int port) {
+    public static FixStep allow(SuspectFirewallRule rule, int port) {
         String chain = FixCommandBuilder.name(rule.chain());
-        return rule.family().equals(SuspectFirewallRule.IPTABLES)
-                ? "iptables-legacy -I " + chain + " -p tcp --dport " + port + " -j ACCEPT"
-                : "nft insert rule " + FixCommandBuilder.name(rule.family()) + ' '
-                        + FixCommandBuilder.name(rule.table()) + ' ' + chain + " tcp dport " + port + " accept";
+        return change(
+                rule.family().equals(SuspectFirewallRule.IPTABLES)
+                        ? "iptables-legacy -I " + chain + " -p tcp --dport " + port + " -j ACCEPT"
+                        : "nft insert rule " + FixCommandBuilder.name(rule.family()) + ' '
+                                + FixCommandBuilder.name(rule.table()) + ' ' + chain + " tcp dport " + port
+                                + " accept");
     }
 }

@@ -1,5 +1,9 @@
 package org.quorate.diagnosis.finding;
 
+import static org.quorate.diagnosis.finding.FixEffect.General.DISTURBS_CLUSTER;
+import static org.quorate.diagnosis.finding.FixEffect.General.NEEDS_QUORUM;
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -85,9 +89,13 @@ public record SharedTree(RespondingNode source, PmxcfsFacts tree, MountFacts vie
     }
 
     /** Returns a command that atomically makes a file the cluster's corosync.conf, with this config_version. */
-    public static String publish(String file, long version) {
-        return "sed -E " + TextFormatting.quoted("s/(config_version:).*/\\1 " + version + '/') + ' '
-                + TextFormatting.quoted(FixCommandBuilder.absolute(file)) + " >" + CONF + ".doctor && mv " + CONF
-                + ".doctor " + CONF;
+    public static FixStep publish(String file, long version) {
+        return change(
+                "sed -E " + TextFormatting.quoted("s/(config_version:).*/\\1 " + version + '/') + ' '
+                        + TextFormatting.quoted(FixCommandBuilder.absolute(file)) + " >" + CONF + ".doctor && mv "
+                        + CONF
+                        + ".doctor " + CONF,
+                DISTURBS_CLUSTER,
+                NEEDS_QUORUM);
     }
 }

@@ -1,8 +1,9 @@
 package org.quorate.diagnosis.finding;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
@@ -55,19 +56,19 @@ public final class UnitCommands {
         }
     }
 
-    /** Returns what starting a unit can lose. */
-    public static CommandRisk riskOfStart(String unit) {
-        return List.of("pacemaker", "sbd", "pve-ha-crm", "pve-ha-lrm", SystemdUnitFacts.HA)
-                        .contains(unit)
-                ? new CommandRisk("the node takes part in HA again, so services may move, and it can be fenced")
-                : unit.equals("pve-firewall")
-                        ? new CommandRisk("the connections that the firewall's rules forbid")
-                        : CommandRisk.NOTHING;
+    /** Returns a step that starts one unit, and says what that can lose. */
+    public static FixStep start(String unit) {
+        FixStep start = Systemctl.START.of(unit);
+        return switch (unit) {
+            case "pacemaker", "sbd", "pve-ha-crm", "pve-ha-lrm", SystemdUnitFacts.HA ->
+                start.losing("the node takes part in HA again, so services may move, and it can be fenced");
+            case "pve-firewall" -> start.losing("the connections that the firewall's rules forbid");
+            default -> start;
+        };
     }
 
     /** If systemd is already about to start or stop a unit, gives advice on that and returns true. Another start would only wait too. */
-    public static boolean adviseOnQueuedStart(
-            DoctorCheckContext exam, RespondingNode node, String unit, FindingBuilder finding) {
+    public static boolean adviseOnQueuedStart(RespondingNode node, String unit, FindingBuilder finding) {
         boolean isQueued = ServiceFacts.of(node.facts())
                 .unit(unit)
                 .filter(UnitDetails::hasJob)
@@ -76,51 +77,29 @@ public final class UnitCommands {
             finding.because("systemd has a job for it that has not finished")
                     .suggestFix(
                             "If this lasts, find out what the job waits for. This command lists all jobs.",
-                            CommandRisk.ONLY_READS,
-                            exam.commands().on(node.id(), "systemctl list-jobs --after --no-pager"));
+                            read("systemctl list-jobs --after --no-pager").on(node.id()));
         }
         return isQueued;
-    }
-
-    /** Returns a command that shows why a unit has ended. */
-    public static String journal(DoctorCheckContext exam, RespondingNode node, String unit) {
-        return exam.commands().on(node.id(), "journalctl -u " + FixCommandBuilder.name(unit) + " -n 100 --no-pager");
     }
 
     /**
      * Returns a command that starts the wanted unit and every other unit that should be running but is not. It leaves out
      * those that would only fail again. The facts list the units in start order.
      */
-    public static String start(DoctorCheckContext exam, RespondingNode node, String wanted) {
+    public static FixStep start(RespondingNode node, String wanted) {
         List<SystemdUnitFacts> down = startedWith(node, wanted);
-        Stream<String> unmask = down.stream()
-                .filter(SystemdUnitFacts::masked)
-                .map(unit -> "systemctl unmask " + FixCommandBuilder.name(unit.name()));
-        Stream<String> reset = down.stream()
-                .filter(unit -> unit.state().equals("failed"))
-                .map(unit -> "systemctl reset-failed " + FixCommandBuilder.name(unit.name()));
-        Stream<String> start = down.stream().map(unit -> "systemctl start " + FixCommandBuilder.name(unit.name()));
-        String all =
-                Stream.of(unmask, reset, start).flatMap(commands -> commands).collect(Collectors.joining(" && "));
-        return exam.commands()
-                .on(
-                        node.id(),
-                        !all.isEmpty()
-                                ? all
-                                : node.facts().mayHaveUnit(wanted)
-                                        ? "systemctl start " + FixCommandBuilder.name(wanted)
-                                        : "pmxcfs");
-    }
-
-    /** Returns what the command of {@link #start} can lose. */
-    public static CommandRisk riskOfStart(RespondingNode node, String wanted) {
-        List<String> risks = startedWith(node, wanted).stream()
-                .map(unit -> riskOfStart(unit.name()))
-                .filter(risk -> !risk.equals(CommandRisk.NOTHING))
-                .map(CommandRisk::text)
-                .distinct()
-                .toList();
-        return risks.isEmpty() ? CommandRisk.NOTHING : new CommandRisk(String.join("; ", risks));
+        if (down.isEmpty()) {
+            return (node.facts().mayHaveUnit(wanted) ? start(wanted) : change("pmxcfs", new FixEffect.Starts(wanted)))
+                    .on(node.id());
+        }
+        return FixSteps.all(down.stream().map(FixSteps::unmask))
+                .then(
+                        FixSteps.all(down.stream()
+                                .map(unit -> Systemctl.RESET_FAILED
+                                        .of(unit.name())
+                                        .onlyIf(unit.state().equals("failed")))),
+                        FixSteps.all(down.stream().map(unit -> start(unit.name()))))
+                .on(node.id());
     }
 
     /** A unit that is masked was switched off on purpose, so only the wanted one is unmasked. */

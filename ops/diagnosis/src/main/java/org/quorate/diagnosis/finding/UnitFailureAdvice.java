@@ -1,5 +1,8 @@
 package org.quorate.diagnosis.finding;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -41,16 +44,12 @@ final class UnitFailureAdvice {
         if (failure.kind() == UnitFailure.Kind.FAILED && isCauseGone()) {
             requireOtherCausesGone();
             finding.because("that cause is gone")
-                    .suggestFix(
-                            "Start the service again.",
-                            UnitCommands.riskOfStart(node, name),
-                            UnitCommands.start(exam, node, name));
+                    .suggestFix("Start the service again.", UnitCommands.start(node, name));
         } else if (failure.hasCrashedOnce()) {
             requireOtherCausesGone();
             finding.suggestFix(
                     "It has crashed once. Save its log with 'quorate report', and start it again.",
-                    UnitCommands.riskOfStart(node, name),
-                    UnitCommands.start(exam, node, name));
+                    UnitCommands.start(node, name));
         } else if (failure.kind() == UnitFailure.Kind.STUCK) {
             look(
                     "Find out what it waits for. This command lists its processes.",
@@ -95,21 +94,22 @@ final class UnitFailureAdvice {
                     "systemctl cat --no-pager " + name);
         } else if (name.equals(SystemdUnitFacts.ENGINE)
                 && failure.says(ServiceProblem.BAD_CONFIGURATION, "(?i)parse")) {
-            look("Correct corosync.conf. This command lists all its errors.", "quorate config check");
+            finding.suggestFix(
+                    "Correct corosync.conf. This command lists all its errors.", FixSteps.CHECK_CONFIG.on(node.id()));
         } else {
             finding.suggestFix(
                     "Remove the cause first, or the service will only fail again. This command shows its log.",
-                    CommandRisk.ONLY_READS,
-                    UnitCommands.journal(exam, node, name));
+                    FixSteps.journal(name, 100).on(node.id()));
         }
     }
 
     private void look(String words, String command) {
-        finding.suggestFix(words, CommandRisk.ONLY_READS, exam.commands().on(node.id(), command));
+        finding.suggestFix(words, read(command).on(node.id()));
     }
 
-    private String thenRestart() {
-        return " && systemctl reset-failed " + name + " && systemctl restart " + name;
+    private FixStep thenRestart(FixStep repair) {
+        return repair.then(Systemctl.RESET_FAILED.of(name), Systemctl.RESTART.of(name))
+                .on(node.id());
     }
 
     private void requireOtherCausesGone() {
@@ -172,12 +172,8 @@ final class UnitFailureAdvice {
         } else {
             finding.suggestFix(
                     "Remove the service's memory limit.",
-                    new CommandRisk("the limit, which protects the node's other programs"),
-                    exam.commands()
-                            .on(
-                                    node.id(),
-                                    "systemctl set-property " + name + " MemoryMax=infinity MemoryHigh=infinity"
-                                            + thenRestart()));
+                    thenRestart(Systemctl.SET_PROPERTY.of(name, "MemoryMax=infinity MemoryHigh=infinity"))
+                            .losing("the limit, which protects the node's other programs"));
         }
     }
 
@@ -203,14 +199,15 @@ final class UnitFailureAdvice {
         finding.because(source.get() + " has the files, and quorum")
                 .suggestFix(
                         "Move the damaged database aside. pmxcfs then copies the files from the other nodes.",
-                        new CommandRisk(
-                                "changes that only this node had; its old files stay in /var/lib/pve-cluster/damaged.*"),
-                        exam.commands()
-                                .on(
-                                        node.id(),
-                                        "systemctl stop pve-cluster && aside=$(mktemp -d /var/lib/pve-cluster/damaged.XXXXXX)"
-                                                + " && find /var/lib/pve-cluster -maxdepth 1 \\( -name \"config.db*\" -o -name changes \\) -exec mv -t \"$aside\" {} +"
-                                                + thenRestart()));
+                        thenRestart(
+                                        Systemctl.STOP
+                                                .of(name)
+                                                .then(
+                                                        change(
+                                                                "aside=$(mktemp -d /var/lib/pve-cluster/damaged.XXXXXX)"
+                                                                        + " && find /var/lib/pve-cluster -maxdepth 1 \\( -name \"config.db*\" -o -name changes \\) -exec mv -t \"$aside\" {} +")))
+                                .losing(
+                                        "changes that only this node had; its old files stay in /var/lib/pve-cluster/damaged.*"));
     }
 
     private void freeMountPoint() {
@@ -224,9 +221,7 @@ final class UnitFailureAdvice {
                     "ls -lAR /etc/pve");
         } else if (failure.says("not connected|stale mount")) {
             finding.suggestFix(
-                    "Remove the mount that a killed pmxcfs has left.",
-                    CommandRisk.NOTHING,
-                    exam.commands().on(node.id(), "umount -l /etc/pve" + thenRestart()));
+                    "Remove the mount that a killed pmxcfs has left.", thenRestart(change("umount -l /etc/pve")));
         } else {
             look(
                     "/etc/pve must be a directory on which nothing else is mounted. This command shows what is there.",

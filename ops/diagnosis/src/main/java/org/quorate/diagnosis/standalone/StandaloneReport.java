@@ -28,8 +28,12 @@ public final class StandaloneReport {
                 ? found
                 : new DoctorReport(
                         found.status(),
-                        found.findings().stream().map(advice::adapt).toList(),
-                        found.notes().stream().map(advice::adapt).toList(),
+                        found.findings().stream()
+                                .map(each -> advice.adapt(each, cluster))
+                                .toList(),
+                        found.notes().stream()
+                                .map(each -> advice.adapt(each, cluster))
+                                .toList(),
                         found.unknown());
     }
 

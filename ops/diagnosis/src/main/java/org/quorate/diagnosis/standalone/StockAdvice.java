@@ -2,20 +2,23 @@ package org.quorate.diagnosis.standalone;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.quorate.diagnosis.finding.CommandRisk;
+import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.FixEffects;
+import org.quorate.diagnosis.finding.FixRenderer;
 
 /**
- * Adapts the advice of the checks to a cluster that has only the programs of corosync, and perhaps of Proxmox VE. A
- * command is replaced by its equivalent there. One that has none is withheld, so a new check needs no entry here.
+ * Adapts findings to a cluster that has only the programs of corosync, and perhaps of Proxmox VE. The steps of a fix know their
+ * equivalents there, and a fix with a step that has none is withheld. The patterns here apply only to prose, which may quote commands.
  */
 public final class StockAdvice {
     private static final String PROXMOX_MANUAL = "as the chapter Cluster Manager of the Proxmox VE manual describes";
     private static final String ON_THAT_NODE = "Install quorate-doctor on that node, and run it there.";
 
-    /** Matches where a shell command begins, or a quoted one in a sentence. */
+    /** Matches where a command begins in a sentence. */
     private static final String START = "(?<=^|['(]|[;&|{] )";
 
     private static final String PROXMOX_COMMAND =
@@ -25,12 +28,10 @@ public final class StockAdvice {
     private static final List<Map.Entry<String, String>> EQUIVALENTS = List.of(
             Map.entry("quorate (cfgtool|quorumtool|cmapctl)\\b", "corosync-$1"),
             Map.entry("quorate explain\\b", "quorate-doctor explain"),
-            Map.entry("quorate doctor(?: --local)? \\|\\| ", ""),
             Map.entry("quorate history(?: --since \\w+)?", "journalctl -u corosync -n 200 --no-pager"),
             Map.entry("quorate config check FILE", "corosync -t -c FILE"),
             Map.entry("quorate config check(?='|$)", "corosync -t"),
             Map.entry("quorate fs backup(?: FILE)?(?=')", "tar -C /etc/pve -cf /root/pve.tar ."),
-            Map.entry("quorate fs backup (/root/[\\w-]+)\\.db", "tar -C /etc/pve -cf $1.tar ."),
             Map.entry("quorate fs export --database", "sqlite3"),
             Map.entry("quorate (pvecm|ha-manager) ", "$1 "),
             Map.entry("journalctl -u quorate-ha(?![\\w-])", "journalctl -u pve-ha-crm -u pve-ha-lrm"));
@@ -66,27 +67,29 @@ public final class StockAdvice {
     private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.) (?=[A-Z'])");
     private static final Pattern ABOUT_THE_COMMAND = Pattern.compile("(?i)\\bth(is|e) command\\b");
 
+    private final boolean isProxmox;
     private final Pattern unavailable;
 
     public StockAdvice(boolean isProxmox) {
+        this.isProxmox = isProxmox;
         unavailable = Pattern.compile("\\bquorate-(?:api|ha)\\b|/(?:etc|lib)/quorate/| quorate qnetd |" + START
                 + (isProxmox ? "(?!" + PROXMOX_COMMAND + ')' : "") + "(?:quorate|pvecm|ha-manager) [a-z]");
     }
 
     /** Adapts a finding. Its headline and evidence stay, because they quote logs and names. */
-    Finding adapt(Finding finding) {
-        // The doctor is installed only here, so a command that runs it over ssh has no equivalent.
-        String command = translate(finding.command().replaceFirst("^quorate doctor\\b", "quorate-doctor"));
+    Finding adapt(Finding finding, ClusterFacts cluster) {
+        Optional<String> command = FixRenderer.forStock(cluster, isProxmox).render(finding.fix());
         String advice = translate(finding.advice());
-        boolean keepsCommand = isAvailable(command);
+        boolean keepsCommand = command.isPresent();
         if (!keepsCommand || !isAvailable(advice)) {
             String manual = MANUAL_ADVICE.get(finding.code());
             // A sentence that is left out may have been a precaution.
-            keepsCommand &= manual != null || finding.risk().equals(CommandRisk.ONLY_READS.text());
+            keepsCommand &= manual != null
+                    || (!finding.command().isEmpty() && new FixEffects(cluster, finding.fix()).onlyReads());
             advice = manual != null ? manual : shorten(finding.code(), advice, keepsCommand);
         }
         return keepsCommand
-                ? finding.withFix(advice, command, translate(finding.risk()))
+                ? finding.withFix(advice, finding.fix(), command.orElseThrow(), translate(finding.risk()))
                 : finding.withoutCommand(advice);
     }
 

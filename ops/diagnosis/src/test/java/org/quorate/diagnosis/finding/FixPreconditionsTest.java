@@ -1,6 +1,8 @@
 package org.quorate.diagnosis.finding;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.diagnosis.finding.FixEffect.General.NEEDS_ALL_NODES;
+import static org.quorate.diagnosis.finding.FixSteps.change;
 
 import java.util.List;
 import java.util.Map;
@@ -10,27 +12,11 @@ import org.quorate.diagnosis.check.FakeMounts;
 import org.quorate.diagnosis.fact.NodeFacts;
 
 class FixPreconditionsTest {
-    private static final String RESTART = "ssh root@10.77.0.2 'systemctl restart corosync'";
+    private static final FixStep RESTART = Systemctl.RESTART.of("corosync").on(2);
 
-    private static Finding reviewed(FakeClusterFacts cluster, long node, String command) {
-        return new FixPreconditions(cluster.facts())
-                .apply(
-                        new Finding(
-                                "QR-TEST-001",
-                                Severity.WARNING,
-                                DoctorCheckStage.RISK,
-                                node,
-                                "",
-                                List.of(),
-                                "Fix it.",
-                                command,
-                                "a lot"),
-                        false);
-    }
-
-    private static void assertWithheld(FakeClusterFacts cluster, long node, String command, String why) {
-        assertThat(reviewed(FakeMounts.cluster(), node, command).command()).isEqualTo(command);
-        Finding finding = reviewed(cluster, node, command);
+    private static void assertWithheld(FakeClusterFacts cluster, long node, FixStep fix, String why) {
+        assertThat(FakeFix.finding(FakeMounts.cluster(), node, fix).command()).isNotEmpty();
+        Finding finding = FakeFix.finding(cluster, node, fix);
         assertThat(finding.command()).isEmpty();
         assertThat(finding.advice()).contains(why);
     }
@@ -39,6 +25,25 @@ class FixPreconditionsTest {
     void aUnitMustExistAndNotBeMasked() {
         assertWithheld(FakeMounts.cluster().set(2, "/units", List.of()), 2, RESTART, "has no corosync.service");
         assertWithheld(FakeMounts.cluster().set(2, "/units/1/masked", true), 2, RESTART, "is masked");
+    }
+
+    @Test
+    void aUnitMayBeMaskedIfAnEarlierStepUnmasksIt() {
+        FakeClusterFacts masked = FakeMounts.cluster().set(2, "/units/1/masked", true);
+        assertThat(FakeFix.finding(
+                                masked, 2, Systemctl.UNMASK.of("corosync").on(2).then(RESTART))
+                        .command())
+                .isNotEmpty();
+    }
+
+    @Test
+    void eachStepIsCheckedOnItsOwnNode() {
+        assertWithheld(FakeMounts.cluster().set(2, "/units/1/masked", true), 3, RESTART, "is masked on pvhp2");
+        assertWithheld(
+                FakeMounts.cluster().set(2, "/tree/state", "READ_ONLY"),
+                0,
+                change("true").then(SharedTree.publish("/a", 2).on(2)),
+                "needs quorum");
     }
 
     @Test
@@ -64,9 +69,9 @@ class FixPreconditionsTest {
         assertWithheld(
                 FakeMounts.cluster().set(1, "/tree/state", "READ_ONLY"),
                 0,
-                "sed -e x a >/etc/pve/corosync.conf.new",
+                SharedTree.publish("/a", 2),
                 "needs quorum");
-        assertWithheld(FakeMounts.cluster().out(3), 0, "quorate pvecm rotate authkey", "needs all nodes");
+        assertWithheld(FakeMounts.cluster().out(3), 0, change("rotate", NEEDS_ALL_NODES), "needs all nodes");
     }
 
     @Test
@@ -74,6 +79,8 @@ class FixPreconditionsTest {
         FakeClusterFacts cluster = FakeMounts.cluster().all("/unknown", Map.of(NodeFacts.HA_FILES, NodeFacts.STARVED));
 
         assertWithheld(cluster, 2, RESTART, "--timeout");
-        assertThat(reviewed(cluster, 1, "ip link set dev eth1 up").command()).isNotEmpty();
+        assertThat(FakeFix.finding(cluster, 1, change("ip link set dev eth1 up"))
+                        .command())
+                .isNotEmpty();
     }
 }

@@ -1,6 +1,9 @@
 package org.quorate.diagnosis.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+import static org.quorate.diagnosis.finding.FixSteps.change;
+import static org.quorate.diagnosis.finding.FixSteps.read;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -11,53 +14,67 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.diagnosis.Doctor;
 import org.quorate.diagnosis.archive.ReportArchiveReader;
+import org.quorate.diagnosis.check.ha.FakeHaCluster;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.FixStep;
+import org.quorate.diagnosis.finding.FixSteps;
+import org.quorate.diagnosis.finding.FixTool;
+import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 
 class StockAdviceTest {
-    private static Finding adapt(boolean isProxmox, String advice, String command) {
-        return new StockAdvice(isProxmox)
-                .adapt(new Finding(
-                        "QR-X-001",
-                        Severity.WARNING,
-                        DoctorCheckStage.RISK,
-                        1,
-                        "headline",
-                        List.of(),
-                        advice,
-                        command,
-                        "quorum"));
+    private static final ClusterFacts CLUSTER = FakeHaCluster.leased().facts();
+
+    private static Finding adapt(boolean isProxmox, String advice, FixStep fix) {
+        Finding finding =
+                new Finding("QR-X-001", Severity.WARNING, DoctorCheckStage.RISK, 1, "headline", List.of(), "", "", "");
+        return new StockAdvice(isProxmox).adapt(finding.withFix(advice, fix, "a command", "quorum"), CLUSTER);
+    }
+
+    static List<Arguments> fixes() {
+        HaFixCommands ha = new HaFixCommands(HaOverview.of(CLUSTER).orElseThrow());
+        FixStep help = FixTool.PROXMOX.read("pvecm help qdevice setup");
+        return List.of(
+                arguments(false, FixSteps.RELOAD.on(2), "ssh root@10.77.0.2 'corosync-cfgtool -R'"),
+                arguments(false, FixSteps.DOCTOR, "quorate-doctor"),
+                arguments(false, FixSteps.doctor(" --local").on(2), ""),
+                arguments(false, change("hostname quorate x"), "hostname quorate x"),
+                arguments(false, help, ""),
+                arguments(true, help, "pvecm help qdevice setup"),
+                arguments(true, FixSteps.RENEW_CERTIFICATE, "pvecm updatecerts --force"),
+                arguments(true, read("true").then(FixTool.QUORATE.change("quorate pvecm leave --yes")), ""),
+                arguments(true, Systemctl.RESTART.of("quorate-api"), ""),
+                arguments(
+                        true,
+                        FixSteps.journal("quorate-ha", 5),
+                        "journalctl -u pve-ha-crm -u pve-ha-lrm -n 5 --no-pager"),
+                arguments(
+                        true,
+                        ha.change(FixTool.PROXMOX, "set vm:1 --state started"),
+                        "ha-manager set vm:1 --state started"),
+                arguments(true, ha.change(FixTool.QUORATE, "set vm:1 --on-isolation reset"), ""),
+                arguments(true, ha.explain("vm:1"), ""));
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '"', textBlock = """
-            false # ssh root@b 'quorate cfgtool -R'                     # ssh root@b 'corosync-cfgtool -R'
-            false # quorate doctor                                      # quorate-doctor
-            false # ssh root@b 'quorate doctor --local'                 # ""
-            false # ssh root@quorate 'hostname quorate && true'         # ssh root@quorate 'hostname quorate && true'
-            false # pvecm help qdevice setup                            # ""
-            true  # pvecm help qdevice setup                            # pvecm help qdevice setup
-            true  # pvecm updatecerts --force                           # pvecm updatecerts --force
-            true  # pvecm qdevice remove --others-are-off               # ""
-            true  # true && quorate pvecm leave --yes                   # ""
-            true  # quorate pvecm help address add                      # ""
-            true  # quorate ha-manager set vm:1 --state started         # ha-manager set vm:1 --state started
-            true  # quorate ha-manager set vm:1 --on-isolation reset    # ""
-            true  # quorate ha-manager explain vm:1                     # ""
-            """)
-    void aCommandIsTranslatedOrWithheld(boolean isProxmox, String command, String expected) {
-        Finding finding = adapt(isProxmox, "Fix it. This command does that.", command);
+    @MethodSource("fixes")
+    void aCommandIsTranslatedOrWithheld(boolean isProxmox, FixStep fix, String expected) {
+        Finding finding = adapt(isProxmox, "Fix it. This command does that.", fix);
         assertThat(finding.command()).isEqualTo(expected);
         assertThat(finding.advice()).isEqualTo(expected.isEmpty() ? "Fix it." : "Fix it. This command does that.");
     }
 
     @Test
     void aRiskyCommandDoesNotOutliveItsPrecaution() {
-        Finding finding = adapt(true, "First run 'quorate rolling pause'.", "systemctl restart corosync");
+        Finding finding = adapt(true, "First run 'quorate rolling pause'.", Systemctl.RESTART.of("corosync"));
         assertThat(finding.command()).isEmpty();
         assertThat(finding.advice()).contains("quorate-doctor explain QR-X-001");
     }
@@ -69,8 +86,9 @@ class StockAdviceTest {
         Doctor.checks().forEach(check -> texts.add(advice.explanation(check.explanation())));
         try (DirectoryStream<Path> drills = Files.newDirectoryStream(Path.of("src/test/resources/drills/quorate"))) {
             for (Path drill : drills) {
-                Doctor.examine(ReportArchiveReader.read(drill).facts(), true).findings().stream()
-                        .map(advice::adapt)
+                ClusterFacts facts = ReportArchiveReader.read(drill).facts();
+                Doctor.examine(facts, true).findings().stream()
+                        .map(finding -> advice.adapt(finding, facts))
                         .forEach(finding -> texts.addAll(List.of(finding.advice(), finding.command(), finding.risk())));
             }
         }

@@ -1,11 +1,12 @@
 package org.quorate.diagnosis.check.client;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -41,8 +42,7 @@ public final class StuckClientCheck extends HealthCheck {
                     }
                     finding.suggestFix(
                             "If the process is paused, resume it with this command. Otherwise restart it.",
-                            CommandRisk.NOTHING,
-                            exam.commands().on(node.id(), "kill -CONT " + Math.max(2, client.pid())));
+                            change("kill -CONT " + Math.max(2, client.pid())).on(node.id()));
                 }
             }
         }

@@ -40,7 +40,6 @@ public final class AuthkeyMismatchCheck extends HealthCheck {
                     .suggestFix(
                             "Copy the authkey from " + nodeMismatch.model().name() + ", unless " + node.name()
                                     + " was removed from the cluster.",
-                            exam.commands().riskOfTakeKey(node),
                             exam.commands().takeKey(node, nodeMismatch.model()));
         }
     }

@@ -6,10 +6,10 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.NodeMismatch;
@@ -79,8 +79,9 @@ public final class AuthkeyNotLoadedCheck extends HealthCheck {
         if (exam.nodes().size() == exam.cluster().answers().size()) {
             finding.suggestFix(
                     "All nodes have the same new key, so reload.",
-                    new CommandRisk("quorum, if another edit of a local corosync.conf is pending and wrong"),
-                    exam.commands().on(old.getFirst().id(), exam.commands().quorate("cfgtool -R")));
+                    FixSteps.RELOAD
+                            .on(old.getFirst().id())
+                            .losing("quorum, if another edit of a local corosync.conf is pending and wrong"));
         } else {
             finding.suggestFix(
                     "Restart no node yet. Run the doctor again when all nodes answer, so that it can compare their keys.");

@@ -8,10 +8,11 @@ import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 
 /** Reports a node whose running configuration differs from its corosync.conf. */
@@ -58,8 +59,7 @@ public final class ConfigNotReloadedCheck extends HealthCheck {
                 if (exam.isOut(node.id())) {
                     findingBuilder.suggestFix(
                             "If the file is correct, restart corosync to load it.",
-                            exam.commands().riskOfRestart(node),
-                            exam.commands().engine("restart", node));
+                            exam.commands().restartCorosync(node));
                 } else if (changesAddresses(written, ring.settings())) {
                     findingBuilder.suggestFix(
                             "A reload cannot change the address of a link, and a node that is restarted alone loses that link."
@@ -70,13 +70,13 @@ public final class ConfigNotReloadedCheck extends HealthCheck {
                 } else if (complaints.stream().anyMatch(REFUSAL.asPredicate())) {
                     findingBuilder.suggestFix(
                             "corosync has refused the file. Correct it, and raise config_version. This command shows what a reload would do.",
-                            CommandRisk.ONLY_READS,
-                            exam.commands().on(node.id(), "quorate config diff || true"));
+                            FixTool.QUORATE.read("quorate config diff || true").on(node.id()));
                 } else {
                     findingBuilder.suggestFix(
                             "If the file is correct, reload it.",
-                            new CommandRisk("quorum, if a file is wrong; every member reloads its own"),
-                            exam.commands().on(node.id(), exam.commands().quorate("cfgtool -R")));
+                            FixSteps.RELOAD
+                                    .on(node.id())
+                                    .losing("quorum, if a file is wrong; every member reloads its own"));
                 }
             }
         }

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.conf;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.IdentityFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
@@ -11,6 +13,7 @@ import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.MissingFacts;
+import org.quorate.diagnosis.finding.Systemctl;
 
 /** Reports a stored ring id that keeps a node out of the cluster. */
 public final class DamagedRingIdCheck extends HealthCheck {
@@ -38,13 +41,13 @@ public final class DamagedRingIdCheck extends HealthCheck {
                         .explains(AffectedComponent.unit(node.id(), SystemdUnitFacts.ENGINE))
                         .suggestFix(
                                 "Move the file aside, and start corosync without it.",
-                                exam.commands().riskOfRestart(node),
-                                exam.commands()
-                                        .on(
-                                                node.id(),
-                                                "systemctl stop corosync && mv -bT " + TextFormatting.quoted(file) + ' '
-                                                        + TextFormatting.quoted(file + ".damaged")
-                                                        + " && { systemctl reset-failed corosync; systemctl start corosync; }"));
+                                Systemctl.STOP
+                                        .of(SystemdUnitFacts.ENGINE)
+                                        .then(
+                                                change("mv -bT " + TextFormatting.quoted(file) + ' '
+                                                        + TextFormatting.quoted(file + ".damaged")),
+                                                Systemctl.RESET_AND_START.of(SystemdUnitFacts.ENGINE))
+                                        .on(node.id()));
             }
         }
     }

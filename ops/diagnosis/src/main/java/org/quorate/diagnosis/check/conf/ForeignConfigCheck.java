@@ -6,13 +6,13 @@ import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
-import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 
 /** Reports a node whose local corosync.conf describes another cluster than its /etc/pve. */
 public final class ForeignConfigCheck extends HealthCheck {
@@ -46,13 +46,11 @@ public final class ForeignConfigCheck extends HealthCheck {
                         .forEach(finding::explains);
                 finding.suggestFix(
                         "Restore the copy from /etc/pve, and restart corosync and pmxcfs.",
-                        new CommandRisk(
-                                "the node's part in that other cluster; the file is kept with ~ appended to its name"),
-                        exam.commands()
-                                .on(
-                                        node.id(),
-                                        LocalConfigEditCheck.restore(node) + " && systemctl restart corosync && "
-                                                + FixCommandBuilder.restartPmxcfs()));
+                        LocalConfigEditCheck.restore(node)
+                                .then(Systemctl.RESTART.of(SystemdUnitFacts.ENGINE), FixSteps.RESTART_PMXCFS)
+                                .on(node.id())
+                                .losing(
+                                        "the node's part in that other cluster; the file is kept with ~ appended to its name"));
             }
         }
     }

@@ -1,22 +1,26 @@
 package org.quorate.diagnosis.check.conf;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.IdentityFacts;
 import org.quorate.diagnosis.fact.MountFacts;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.FixStep;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 
 /** Reports a machine whose host name is not the name of its node. */
 public final class HostNameMismatchCheck extends HealthCheck {
@@ -113,36 +117,33 @@ public final class HostNameMismatchCheck extends HealthCheck {
         }
         finding.suggestFix(
                 "Restore the old name. If the node should have a new one, run 'pvecm rename' afterwards.",
-                breaksFiles || breaksCorosync ? CommandRisk.RESTARTS_PMXCFS : new CommandRisk("the new host name"),
-                exam.commands()
-                        .on(
-                                node.id(),
-                                restore(node, identity)
-                                        + (breaksFiles || breaksCorosync
-                                                ? " && " + FixCommandBuilder.restartPmxcfs() + restartHaManager(node)
-                                                : "")));
+                restore(node, identity)
+                        .then(FixSteps.RESTART_PMXCFS
+                                .then(restartHaManager(node))
+                                .onlyIf(breaksFiles || breaksCorosync))
+                        .on(node.id())
+                        .losing("the new host name"));
     }
 
     /** The HA manager also reads the host name only when it starts. */
-    private static String restartHaManager(RespondingNode node) {
-        return node.facts().haUnits().stream()
+    private static FixStep restartHaManager(RespondingNode node) {
+        return FixSteps.all(node.facts().haUnits().stream()
                 .filter(SystemdUnitFacts::isActive)
-                .map(unit -> " && systemctl restart " + FixCommandBuilder.name(unit.name()))
-                .collect(Collectors.joining());
+                .map(unit -> Systemctl.RESTART.of(unit.name())));
     }
 
     /** Whoever has changed the name has often changed /etc/hosts too. */
-    private static String restore(RespondingNode node, IdentityFacts identity) {
+    private static FixStep restore(RespondingNode node, IdentityFacts identity) {
         String right = shortName(node.name());
         String whole = FixCommandBuilder.name(right
                 + identity.bootHostName()
                         .substring(shortName(identity.bootHostName()).length()));
         String address = HostNameResolutionCheck.rightAddress(node);
-        return "hostname " + whole + " && echo " + whole + " >/etc/hostname"
-                + (address.isEmpty()
-                        ? ""
-                        : " && { getent ahosts " + right + " | grep -qvE \"^(127|::1 )\" || "
-                                + NameResolutionMismatchCheck.hostsEdit(right, address) + "; }");
+        return change("hostname " + whole + " && echo " + whole + " >/etc/hostname")
+                .then(read("getent ahosts " + right + " | grep -qvE \"^(127|::1 )\"")
+                        .ifItFails(NameResolutionMismatchCheck.hostsEdit(right, address))
+                        .between("{ ", "; }")
+                        .onlyIf(!address.isEmpty()));
     }
 
     private static boolean differs(String name, String right) {

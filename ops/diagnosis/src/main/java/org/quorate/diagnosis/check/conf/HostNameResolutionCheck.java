@@ -12,7 +12,7 @@ import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
-import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -94,12 +94,10 @@ public final class HostNameResolutionCheck extends HealthCheck {
         }
         finding.suggestFix(
                 "Put the node's address at the top of /etc/hosts. If cloud-init manages that file, turn manage_etc_hosts off.",
-                NameResolutionMismatchCheck.EDITS_HOSTS,
-                exam.commands()
-                        .on(
-                                node.id(),
-                                NameResolutionMismatchCheck.hostsEdit(name, address)
-                                        + (isDown ? " && " + FixCommandBuilder.restartPmxcfs() : "")));
+                NameResolutionMismatchCheck.hostsEdit(name, address)
+                        .then(FixSteps.RESTART_PMXCFS.onlyIf(isDown))
+                        .on(node.id())
+                        .losing(NameResolutionMismatchCheck.EDITS_HOSTS));
     }
 
     /** A routed network has such addresses by design, but then on all nodes, or in the node list. */

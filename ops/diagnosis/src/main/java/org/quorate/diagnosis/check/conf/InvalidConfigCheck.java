@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.conf;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -15,10 +17,10 @@ import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.NodeMismatch;
 import org.quorate.diagnosis.finding.SharedTree;
@@ -56,8 +58,7 @@ public final class InvalidConfigCheck extends HealthCheck {
                         .about(Part.CONF_SYNTAX.of(node.id()))
                         .suggestFix(
                                 "Restore these names in /etc/hosts, unless they are misspelled in corosync.conf. This command shows that file.",
-                                CommandRisk.ONLY_READS,
-                                exam.commands().on(node.id(), "ls -l /etc/hosts; cat /etc/hosts"));
+                                read("ls -l /etc/hosts; cat /etc/hosts").on(node.id()));
             } else if (conf != null && other.find() && !other.group(1).equals(conf.file())) {
                 exam.reportCause(node, "corosync on " + node + " cannot start with the file " + other.group(1))
                         .because(conf.refusal())
@@ -65,8 +66,8 @@ public final class InvalidConfigCheck extends HealthCheck {
                         .about(Part.CONF_SYNTAX.of(node.id()))
                         .suggestFix(
                                 "Correct that file, or move it out of its directory; corosync reads it together with corosync.conf. This command shows it.",
-                                CommandRisk.ONLY_READS,
-                                exam.commands().on(node.id(), "cat -n " + TextFormatting.quoted(other.group(1))));
+                                read("cat -n " + TextFormatting.quoted(other.group(1)))
+                                        .on(node.id()));
             } else if (conf != null && !conf.refusal().isEmpty() && !lacksOnlyItsAddress(node, conf)) {
                 boolean isKey = conf.settings().isEncrypted()
                         && conf.refusal().contains(conf.settings().text("totem.keyfile"));
@@ -81,7 +82,6 @@ public final class InvalidConfigCheck extends HealthCheck {
                         .ifPresentOrElse(
                                 model -> findingBuilder.suggestFix(
                                         "Copy the authkey from " + model.name() + '.',
-                                        exam.commands().riskOfTakeKey(node),
                                         exam.commands().takeKey(node, model)),
                                 () -> remedy(exam, node, findingBuilder, _ -> true));
             } else if (conf == null
@@ -128,7 +128,6 @@ public final class InvalidConfigCheck extends HealthCheck {
                 .ifPresentOrElse(
                         model -> findingBuilder.suggestFix(
                                 "Copy corosync.conf from " + model.name() + ".",
-                                exam.commands().riskOfTakeConf(node, model),
                                 exam.commands().takeConf(node, model)),
                         () -> remedyWithoutModel(exam, node, findingBuilder));
     }
@@ -142,13 +141,12 @@ public final class InvalidConfigCheck extends HealthCheck {
                         .isPresent()) {
             finding.suggestFix(
                     "Restore the copy from /etc/pve, which has the configuration in force.",
-                    new CommandRisk("the edit, which is kept with ~ appended to the file's name"),
-                    exam.commands().on(node.id(), LocalConfigEditCheck.restore(node)));
+                    LocalConfigEditCheck.restore(node)
+                            .on(node.id())
+                            .losing("the edit, which is kept with ~ appended to the file's name"));
         } else {
             finding.suggestFix(
-                    "Correct the file. This command lists all its errors.",
-                    CommandRisk.ONLY_READS,
-                    exam.commands().on(node.id(), "quorate config check"));
+                    "Correct the file. This command lists all its errors.", FixSteps.CHECK_CONFIG.on(node.id()));
         }
     }
 }

@@ -1,5 +1,8 @@
 package org.quorate.diagnosis.check.conf;
 
+import static org.quorate.diagnosis.finding.FixEffect.General.DISTURBS_CLUSTER;
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.List;
 import java.util.Objects;
 import org.quorate.diagnosis.fact.ConfigFileFacts;
@@ -7,11 +10,12 @@ import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.FixStep;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Observation;
 import org.quorate.diagnosis.finding.Severity;
@@ -57,28 +61,22 @@ public final class LocalConfigEditCheck extends HealthCheck {
             finding.suggestFix(
                     "Restore the copies. If the edit is wanted, make it in " + SharedTree.CONF
                             + ", and raise config_version.",
-                    new CommandRisk("the edit, which is kept with ~ appended to the file's name"),
-                    edited.stream()
-                            .map(node -> exam.commands().on(node.id(), restore(node)))
-                            .toArray(String[]::new));
+                    FixSteps.all(edited.stream().map(node -> restore(node).on(node.id())))
+                            .losing("the edit, which is kept with ~ appended to the file's name"));
         } else if (exam.nodes().size() == exam.cluster().answers().size()
                 && exam.nodes().stream().allMatch(node -> runsWith(node, conf))) {
             finding.suggestFix(
                     "All nodes run with the edit, so publish it in /etc/pve.",
-                    new CommandRisk("the present " + SharedTree.CONF
-                            + ", which is kept as /root/corosync.conf.replaced on " + first.name()),
-                    exam.commands()
-                            .on(
-                                    first.id(),
-                                    "cp -b " + SharedTree.CONF + " /root/corosync.conf.replaced && "
-                                            + SharedTree.publish(
-                                                    conf.file(),
-                                                    Math.max(
-                                                                    conf.settings()
-                                                                            .version(),
-                                                                    shared.settings()
-                                                                            .version())
-                                                            + 1)));
+                    change("cp -b " + SharedTree.CONF + " /root/corosync.conf.replaced")
+                            .then(SharedTree.publish(
+                                    conf.file(),
+                                    Math.max(
+                                                    conf.settings().version(),
+                                                    shared.settings().version())
+                                            + 1))
+                            .on(first.id())
+                            .losing("the present " + SharedTree.CONF
+                                    + ", which is kept as /root/corosync.conf.replaced on " + first.name()));
         } else {
             finding.suggestFix("Put the configuration that you want into " + SharedTree.CONF
                     + ", with a config_version above "
@@ -105,10 +103,12 @@ public final class LocalConfigEditCheck extends HealthCheck {
                 && conf.settings().differences(node.facts().written()).isEmpty();
     }
 
-    static String restore(RespondingNode node) {
+    static FixStep restore(RespondingNode node) {
         String file = FixCommandBuilder.absolute(
                 Objects.requireNonNull(node.facts().conf()).file());
         String fresh = TextFormatting.quoted(file + ".new");
-        return "cat " + SharedTree.CONF + " >" + fresh + " && mv -b " + fresh + ' ' + TextFormatting.quoted(file);
+        return change(
+                "cat " + SharedTree.CONF + " >" + fresh + " && mv -b " + fresh + ' ' + TextFormatting.quoted(file),
+                DISTURBS_CLUSTER);
     }
 }

@@ -1,5 +1,8 @@
 package org.quorate.diagnosis.check.conf;
 
+import static org.quorate.diagnosis.finding.FixEffect.General.DISTURBS_CLUSTER;
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -7,17 +10,18 @@ import org.quorate.diagnosis.fact.ConfigFileFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixStep;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.NodeMismatch;
+import org.quorate.diagnosis.finding.Systemctl;
 
 /** Reports a host name in the node list that resolves differently on different nodes. */
 public final class NameResolutionMismatchCheck extends HealthCheck {
 
-    static final CommandRisk EDITS_HOSTS =
-            new CommandRisk("the name's old address, for all programs there; the old file is kept as /etc/hosts.old");
+    static final String EDITS_HOSTS =
+            "the name's old address, for all programs there; the old file is kept as /etc/hosts.old";
 
     public NameResolutionMismatchCheck() {
         super("QR-CONF-002", DoctorCheckStage.CONFIGURATION, "A host name resolves differently on one node", """
@@ -47,11 +51,13 @@ public final class NameResolutionMismatchCheck extends HealthCheck {
                         .because("corosync.conf lists a node by this name, and each node resolves the name on its own")
                         .suggestFix(
                                 "Put the correct address at the top of /etc/hosts on that node.",
-                                usesIt && node.facts().isQuorate()
-                                        ? exam.commands().riskOfRestart(node)
-                                        : EDITS_HOSTS,
-                                exam.commands().on(node.id(), hostsEdit(name, nodeMismatch.modelValue()))
-                                        + (usesIt ? " && " + exam.commands().engine("restart", node) : ""));
+                                hostsEdit(name, nodeMismatch.modelValue())
+                                        .on(node.id())
+                                        .then(exam.commands()
+                                                .corosync(Systemctl.RESTART, node)
+                                                .on(node.id())
+                                                .onlyIf(usesIt))
+                                        .losing(EDITS_HOSTS));
             }
         }
     }
@@ -70,10 +76,12 @@ public final class NameResolutionMismatchCheck extends HealthCheck {
      * Returns a command that puts the name first in /etc/hosts. It also removes the name from the other lines, because
      * the resolver may reorder its results.
      */
-    static String hostsEdit(String name, String address) {
+    static FixStep hostsEdit(String name, String address) {
         String plain = name.replaceAll("[^\\w.-]", "");
-        return "sed -i.old -E -e " + TextFormatting.quoted("s/\\s" + plain.replace(".", "\\.") + "(\\s|$)/ /") + " -e "
-                + TextFormatting.quoted("1i " + address.replaceAll("[^\\p{XDigit}.:]", "") + ' ' + plain)
-                + " /etc/hosts";
+        return change(
+                "sed -i.old -E -e " + TextFormatting.quoted("s/\\s" + plain.replace(".", "\\.") + "(\\s|$)/ /") + " -e "
+                        + TextFormatting.quoted("1i " + address.replaceAll("[^\\p{XDigit}.:]", "") + ' ' + plain)
+                        + " /etc/hosts",
+                DISTURBS_CLUSTER);
     }
 }

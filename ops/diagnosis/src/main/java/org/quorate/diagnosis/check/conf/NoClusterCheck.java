@@ -1,9 +1,9 @@
 package org.quorate.diagnosis.check.conf;
 
 import org.quorate.diagnosis.fact.NodeFacts;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -30,8 +30,7 @@ public final class NoClusterCheck extends HealthCheck {
                     .suggestFix(
                             "Create a cluster with 'pvecm create', or join one with 'pvecm add'."
                                     + " This command starts a local test cluster.",
-                            CommandRisk.NOTHING,
-                            "quorate up");
+                            FixTool.QUORATE.change("quorate up"));
         }
     }
 }

@@ -11,6 +11,7 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Observation;
@@ -70,11 +71,10 @@ public final class NodeAddressChangedCheck extends HealthCheck {
                     .suggestFix(
                             "Make the name resolve to the old address on all nodes."
                                     + " To change a node's address, use 'quorate pvecm address change'.",
-                            NameResolutionMismatchCheck.EDITS_HOSTS,
-                            exam.nodes().stream()
-                                    .map(each -> exam.commands()
-                                            .on(each.id(), NameResolutionMismatchCheck.hostsEdit(name, link.remote())))
-                                    .toArray(String[]::new));
+                            FixSteps.all(exam.nodes().stream()
+                                            .map(each -> NameResolutionMismatchCheck.hostsEdit(name, link.remote())
+                                                    .on(each.id())))
+                                    .losing(NameResolutionMismatchCheck.EDITS_HOSTS));
         }
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.conf;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -7,16 +9,16 @@ import org.quorate.diagnosis.fact.LinkFacts;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixStep;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
 /** Reports a node whose packets another node rejects. */
 public final class RejectedPacketsCheck extends HealthCheck {
 
-    private static final String COMPARE = "sha256sum /etc/corosync/authkey /etc/corosync/corosync.conf";
+    private static final FixStep COMPARE = read("sha256sum /etc/corosync/authkey /etc/corosync/corosync.conf");
 
     public RejectedPacketsCheck() {
         super("QR-CONF-014", DoctorCheckStage.SYMPTOM, "A node's packets are rejected", """
@@ -51,9 +53,7 @@ public final class RejectedPacketsCheck extends HealthCheck {
                             .suggestFix(
                                     "Give both nodes the same authkey and corosync.conf, then restart"
                                             + " corosync where they changed. This command prints their checksums.",
-                                    CommandRisk.ONLY_READS,
-                                    exam.commands().on(node.id(), COMPARE),
-                                    exam.commands().on(link.node(), COMPARE));
+                                    COMPARE.on(node.id()).then(COMPARE.on(link.node())));
                 }
             }
         }

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.conf;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -9,7 +11,6 @@ import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.ReplicationFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -168,10 +169,10 @@ public final class SharedConfigNotAppliedCheck extends HealthCheck {
                         && !ConfigNotReloadedCheck.needsRestart(key))) {
             finding.suggestFix(
                     "If the edit is wanted, raise config_version.",
-                    new CommandRisk(
-                            "quorum, if the edit is wrong; Quorate's pmxcfs then rolls it back, but HA may fence nodes before that"),
-                    exam.commands()
-                            .on(shared.source().id(), SharedTree.publish(SharedTree.CONF, nextVersion(exam, shared))));
+                    SharedTree.publish(SharedTree.CONF, nextVersion(exam, shared))
+                            .on(shared.source().id())
+                            .losing(
+                                    "quorum, if the edit is wrong; Quorate's pmxcfs then rolls it back, but HA may fence nodes before that"));
         } else {
             revert(exam, shared, finding);
         }
@@ -200,20 +201,15 @@ public final class SharedConfigNotAppliedCheck extends HealthCheck {
                                         + ", raise its config_version, test it with 'quorate config check FILE', and copy it to "
                                         + SharedTree.CONF + '.'
                                 : ""),
-                exists
-                        ? new CommandRisk("the edit, which is kept as " + saved + " on "
+                change("cp -b " + SharedTree.CONF + ' ' + saved)
+                        .losing("the edit, which is kept as " + saved + " on "
                                 + intact.get().name())
-                        : CommandRisk.NOTHING,
-                exam.commands()
-                        .on(
-                                intact.get().id(),
-                                (exists ? "cp -b " + SharedTree.CONF + ' ' + saved + " && " : "")
-                                        + SharedTree.publish(
-                                                Objects.requireNonNull(intact.get()
-                                                                .facts()
-                                                                .conf())
-                                                        .file(),
-                                                nextVersion(exam, shared))));
+                        .onlyIf(exists)
+                        .then(SharedTree.publish(
+                                Objects.requireNonNull(intact.get().facts().conf())
+                                        .file(),
+                                nextVersion(exam, shared)))
+                        .on(intact.get().id()));
     }
 
     /** A node does not take a version again that it has refused, and an unparsable file hides its version. */

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.conf;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -7,7 +9,6 @@ import org.quorate.diagnosis.fact.ConfigFileFacts;
 import org.quorate.diagnosis.fact.IdentityFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
@@ -67,19 +68,16 @@ public final class StateFilePermissionsCheck extends HealthCheck {
                 .suggestFix(
                         "Give the files back to root alone."
                                 + (isExposed ? " If a user whom you do not trust may have read a key, rotate it." : ""),
-                        new CommandRisk("the access of other users to these files"),
-                        exam.commands()
-                                .on(
-                                        node.id(),
-                                        faults.stream()
-                                                // Nothing else can be changed while a file is immutable.
-                                                .sorted(Comparator.comparing(
-                                                        fault -> fault.kind() != IdentityFacts.Kind.IMMUTABLE))
-                                                .map(fault -> remedy(fault)
-                                                        + ' '
-                                                        + TextFormatting.quoted(
-                                                                FixCommandBuilder.absolute(fault.path())))
-                                                .collect(Collectors.joining(" && "))));
+                        change(faults.stream()
+                                        // Nothing else can be changed while a file is immutable.
+                                        .sorted(Comparator.comparing(
+                                                fault -> fault.kind() != IdentityFacts.Kind.IMMUTABLE))
+                                        .map(fault -> remedy(fault)
+                                                + ' '
+                                                + TextFormatting.quoted(FixCommandBuilder.absolute(fault.path())))
+                                        .collect(Collectors.joining(" && ")))
+                                .on(node.id())
+                                .losing("the access of other users to these files"));
     }
 
     private static String remedy(IdentityFacts.FileFault fault) {

@@ -1,14 +1,18 @@
 package org.quorate.diagnosis.check.conf;
 
+import static org.quorate.diagnosis.finding.FixEffect.General.DISTURBS_CLUSTER;
+import static org.quorate.diagnosis.finding.FixEffect.General.NEEDS_ALL_NODES;
+import static org.quorate.diagnosis.finding.FixEffect.General.NEEDS_QUORUM;
+
 import java.util.List;
 import java.util.Objects;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -41,8 +45,9 @@ public final class UnfinishedKeyRotationCheck extends HealthCheck {
         if (nodes.stream().allMatch(node -> node.facts().written().isInPvecmRotation())) {
             finding.suggestFix(
                     "Repeat the rotation when all nodes are online.",
-                    new CommandRisk("the old key, which a machine needs that has missed the rotation"),
-                    "quorate pvecm rotate authkey");
+                    FixTool.QUORATE
+                            .change("quorate pvecm rotate authkey", NEEDS_QUORUM, NEEDS_ALL_NODES, DISTURBS_CLUSTER)
+                            .losing("the old key, which a machine needs that has missed the rotation"));
         } else {
             finding.suggestFix(
                     "These settings were made by hand, so pvecm cannot finish the rotation. When all nodes send with"

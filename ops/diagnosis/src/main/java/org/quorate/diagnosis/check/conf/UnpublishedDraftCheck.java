@@ -1,8 +1,9 @@
 package org.quorate.diagnosis.check.conf;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.MountFacts;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -50,10 +51,7 @@ public final class UnpublishedDraftCheck extends HealthCheck {
                         "Delete the copy, or give it a config_version above "
                                 + shared.settings().version()
                                 + ", test it with 'quorate config check FILE', and rename it to corosync.conf. This command shows the edit.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands()
-                                .on(
-                                        shared.source().id(),
-                                        "diff -u " + SharedTree.CONF + ' ' + SharedTree.CONF + ".new || true"));
+                        read("diff -u " + SharedTree.CONF + ' ' + SharedTree.CONF + ".new || true")
+                                .on(shared.source().id()));
     }
 }

@@ -1,5 +1,8 @@
 package org.quorate.diagnosis.check.conf;
 
+import static org.quorate.diagnosis.finding.FixEffect.General.DISTURBS_CLUSTER;
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.List;
 import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.ConfigFileFacts;
@@ -7,11 +10,11 @@ import org.quorate.diagnosis.fact.IdentityFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.FixStep;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.SharedTree;
@@ -42,19 +45,18 @@ public final class UnwritableConfigCheck extends HealthCheck {
                     .because(faults.stream()
                             .map(IdentityFacts.FileFault::evidence)
                             .toList());
-            String unlock = "chattr -i -a "
-                    + faults.stream()
-                            .map(fault -> TextFormatting.quoted(FixCommandBuilder.absolute(fault.path())))
-                            .collect(Collectors.joining(" "));
+            FixStep unlock = change(
+                    "chattr -i -a "
+                            + faults.stream()
+                                    .map(fault -> TextFormatting.quoted(FixCommandBuilder.absolute(fault.path())))
+                                    .collect(Collectors.joining(" ")),
+                    DISTURBS_CLUSTER);
             SharedTree shared = SharedTree.of(exam.cluster())
                     .filter(each ->
                             each.settings().version() > node.facts().written().version())
                     .orElse(null);
             if (shared == null) {
-                finding.suggestFix(
-                        "Remove the protection.",
-                        CommandRisk.NOTHING,
-                        exam.commands().on(node.id(), unlock));
+                finding.suggestFix("Remove the protection.", unlock.on(node.id()));
                 continue;
             }
             finding.because("it has config_version " + node.facts().written().version() + ", /etc/pve has "
@@ -64,13 +66,11 @@ public final class UnwritableConfigCheck extends HealthCheck {
                     .forEach(each -> finding.explains(AffectedComponent.conf(each.id())));
             finding.suggestFix(
                     "Remove the protection, and publish the cluster's file again.",
-                    new CommandRisk("quorum, if the pending change in " + SharedTree.CONF + " is wrong"),
-                    exam.commands().on(node.id(), unlock),
-                    exam.commands()
-                            .on(
-                                    shared.source().id(),
-                                    SharedTree.publish(
-                                            SharedTree.CONF, shared.settings().version() + 1)));
+                    unlock.on(node.id())
+                            .then(SharedTree.publish(
+                                            SharedTree.CONF, shared.settings().version() + 1)
+                                    .on(shared.source().id()))
+                            .losing("quorum, if the pending change in " + SharedTree.CONF + " is wrong"));
         }
     }
 

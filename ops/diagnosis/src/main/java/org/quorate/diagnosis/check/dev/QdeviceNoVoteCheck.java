@@ -1,11 +1,12 @@
 package org.quorate.diagnosis.check.dev;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.QnetdProbeResult;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -50,8 +51,8 @@ public final class QdeviceNoVoteCheck extends HealthCheck {
                             .suggestFix(
                                     "The QDevice retries every few seconds. If this lasts, read qnetd's journal, and check the clock of its host:"
                                             + " qnetd refuses a certificate that is not valid by that clock.",
-                                    CommandRisk.ONLY_READS,
-                                    commands.onQnetd(first.server(), "'date; journalctl -n 20 -u corosync-qnetd'"));
+                                    commands.onQnetd(
+                                            first.server(), read("'date; journalctl -n 20 -u corosync-qnetd'")));
                 });
         boolean votesElsewhere = exam.nodes().stream()
                 .anyMatch(node ->
@@ -74,8 +75,7 @@ public final class QdeviceNoVoteCheck extends HealthCheck {
             finding.suggestFix(
                     "See to whom qnetd gives the vote (ACK). A node that is cut off from this one may have it, or a second cluster"
                             + " with the same name. qnetd also waits while its clients report different node lists.",
-                    CommandRisk.ONLY_READS,
-                    commands.onQnetd(0, "corosync-qnetd-tool -lv"));
+                    commands.onQnetd(0, read("corosync-qnetd-tool -lv")));
         });
     }
 

@@ -3,11 +3,12 @@ package org.quorate.diagnosis.check.dev;
 import org.quorate.diagnosis.fact.QnetdFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 
 /** Reports a running QDevice or qnetd that would not start at the next boot. */
 public final class QdeviceNotEnabledCheck extends HealthCheck {
@@ -46,11 +47,8 @@ public final class QdeviceNotEnabledCheck extends HealthCheck {
                         .because(name + ".service is running, but is not enabled")
                         .suggestFix(
                                 "Enable the unit.",
-                                CommandRisk.NOTHING,
-                                exam.commands()
-                                        .on(
-                                                node.id(),
-                                                (unit.masked() ? "systemctl unmask " + name + " && " : "")
-                                                        + "systemctl enable " + name)));
+                                FixSteps.unmask(unit)
+                                        .then(Systemctl.ENABLE.of(name))
+                                        .on(node.id())));
     }
 }

@@ -14,11 +14,12 @@ import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
-import org.quorate.diagnosis.finding.QdeviceFixCommands;
 import org.quorate.diagnosis.finding.QdeviceMessages;
 import org.quorate.diagnosis.finding.QnetdConnection;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 import org.quorate.qdevice.wire.QnetAlgorithmType;
 import org.quorate.qdevice.wire.QnetdErrorCode;
 import org.quorate.qdevice.wire.TieBreaker;
@@ -63,10 +64,9 @@ public final class QdeviceStaleSettingsCheck extends HealthCheck {
                         .explains(AffectedComponent.unit(node.id(), SystemdUnitFacts.DEVICE)));
         finding.suggestFix(
                 "Restart corosync-qdevice there, while all nodes are online.",
-                QdeviceFixCommands.RESTARTS_QDEVICE,
-                stale.stream()
-                        .map(node -> exam.commands().on(node.id(), "systemctl restart corosync-qdevice"))
-                        .toArray(String[]::new));
+                FixSteps.all(stale.stream()
+                        .map(node ->
+                                Systemctl.RESTART.of(SystemdUnitFacts.DEVICE).on(node.id()))));
     }
 
     private static List<String> differences(RespondingNode node) {

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.dev;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -8,13 +10,14 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixStep;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.QdeviceMessages;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 import org.quorate.diagnosis.finding.UnitCommands;
 
 /** Reports a node on which the configured QDevice is not installed, not running, or hangs. */
@@ -79,16 +82,22 @@ public final class QdeviceStoppedCheck extends HealthCheck {
         } else if (keepsFailing && daemon != QdeviceFacts.Daemon.SILENT) {
             finding.suggestFix(
                     "Remove the cause that it names; another start would fail in the same way.",
-                    CommandRisk.ONLY_READS,
-                    exam.commands().on(node.id(), "journalctl -n 20 -u corosync-qdevice"));
+                    read("journalctl -n 20 -u corosync-qdevice").on(node.id()));
         } else {
-            String before = (isMasked ? "systemctl unmask corosync-qdevice && " : "")
-                    + (unit.filter(SystemdUnitFacts::frozen).isPresent() ? "systemctl thaw corosync-qdevice && " : "")
-                    + (unit.filter(each -> !each.enabled()).isPresent() ? "systemctl enable corosync-qdevice && " : "");
+            FixStep before = Systemctl.UNMASK
+                    .of(SystemdUnitFacts.DEVICE)
+                    .onlyIf(isMasked)
+                    .then(
+                            Systemctl.THAW
+                                    .of(SystemdUnitFacts.DEVICE)
+                                    .onlyIf(unit.filter(SystemdUnitFacts::frozen)
+                                            .isPresent()),
+                            Systemctl.ENABLE
+                                    .of(SystemdUnitFacts.DEVICE)
+                                    .onlyIf(unit.filter(each -> !each.enabled()).isPresent()));
             finding.suggestFix(
                     daemon == QdeviceFacts.Daemon.SILENT ? "Restart corosync-qdevice." : "Start corosync-qdevice.",
-                    CommandRisk.NOTHING,
-                    exam.commands().on(node.id(), before + "systemctl restart corosync-qdevice"));
+                    before.then(Systemctl.RESTART.of(SystemdUnitFacts.DEVICE)).on(node.id()));
         }
     }
 }

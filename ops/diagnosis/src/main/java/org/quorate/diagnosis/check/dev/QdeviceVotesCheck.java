@@ -6,11 +6,11 @@ import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.QdeviceFixCommands;
 import org.quorate.diagnosis.finding.Severity;
 
 /** Reports a QDevice whose number of votes does not fit its algorithm or the cluster. */
@@ -77,8 +77,8 @@ public final class QdeviceVotesCheck extends HealthCheck {
                 && exam.cluster().own().facts().isTreeWritable()) {
             finding.suggestFix(
                     "Remove the QDevice, unless you are about to add a node.",
-                    new CommandRisk("the QDevice's settings and certificates; the nodes have quorum without it"),
-                    "pvecm qdevice remove");
+                    QdeviceFixCommands.REMOVE.losing(
+                            "the QDevice's settings and certificates; the nodes have quorum without it"));
         } else {
             finding.suggestFix("Remove the QDevice once all nodes are online, unless you are about to add a node.");
         }

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.dev;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.QdeviceFacts;
 import org.quorate.diagnosis.fact.QnetdFacts;
@@ -7,7 +9,6 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SuspectFirewallRule;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -53,8 +54,9 @@ public final class QnetdClientsCheck extends HealthCheck {
                     .because(qnetd.clusters().isEmpty() ? "no cluster is connected" : "nodes are missing")
                     .suggestFix(
                             "Allow that port, and make the change permanent in the firewall's configuration.",
-                            new CommandRisk("the firewall's protection of that port, for all source addresses"),
-                            exam.commands().on(node.id(), QdeviceFixCommands.allow(rule, qnetd.port())));
+                            QdeviceFixCommands.allow(rule, qnetd.port())
+                                    .on(node.id())
+                                    .losing("the firewall's protection of that port, for all source addresses"));
         } else if (qnetd.clusters().isEmpty()) {
             exam.report(Severity.WARNING, node.id(), "no cluster is connected to qnetd on " + node)
                     .about(Part.QNETD_CLIENTS.of(node.id()))
@@ -99,7 +101,6 @@ public final class QnetdClientsCheck extends HealthCheck {
                 .because("the connected node ids are " + TextFormatting.all(cluster.connected()))
                 .suggestFix(
                         askThere + " qnetd's list shows the address and the vote of each client.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands().on(node.id(), "corosync-qnetd-tool -lv"));
+                        read("corosync-qnetd-tool -lv").on(node.id()));
     }
 }

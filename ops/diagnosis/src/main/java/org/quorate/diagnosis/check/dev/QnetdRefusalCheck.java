@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.dev;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -8,7 +10,6 @@ import org.quorate.diagnosis.fact.QnetdProbeResult.Outcome;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -76,8 +77,6 @@ public final class QnetdRefusalCheck extends HealthCheck {
                         first.title() + " refuses " + QnetdConnection.names(refused) + ": " + reason,
                         List.of())
                 .suggestFix(
-                        advice,
-                        CommandRisk.ONLY_READS,
-                        new QdeviceFixCommands(exam).onQnetd(first.server(), "corosync-qnetd-tool -lv"));
+                        advice, new QdeviceFixCommands(exam).onQnetd(first.server(), read("corosync-qnetd-tool -lv")));
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.dev;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import java.util.Optional;
 import org.quorate.diagnosis.fact.QdeviceFacts;
@@ -9,13 +11,15 @@ import org.quorate.diagnosis.fact.QnetdProbeResult.Outcome;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixStep;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.QdeviceMessages;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 import org.quorate.diagnosis.finding.UnitCommands;
 
 /** Reports a qnetd that is set up on this machine and does not serve. */
@@ -42,14 +46,12 @@ public final class QnetdStoppedCheck extends HealthCheck {
         QnetdProbeResult probe = qnetd.probe();
         Outcome outcome = probe == null ? null : probe.outcome();
         String test = "a test connection to TCP port " + qnetd.port() + ": " + (probe == null ? "" : probe.detail());
-        String journal = exam.commands().on(node.id(), "journalctl -n 20 -u corosync-qnetd");
+        FixStep journal = read("journalctl -n 20 -u corosync-qnetd").on(node.id());
         if (qnetd.daemon() == QdeviceFacts.Daemon.SILENT && outcome != Outcome.ANSWERED) {
             report(exam, node, "hangs")
                     .because(test)
                     .suggestFix(
-                            "Restart it.",
-                            new CommandRisk("the votes of its clusters for up to 30 s"),
-                            exam.commands().on(node.id(), "systemctl restart corosync-qnetd"));
+                            "Restart it.", Systemctl.RESTART.of(QnetdFacts.UNIT).on(node.id()));
         } else if (qnetd.daemon() == QdeviceFacts.Daemon.ANSWERS) {
             if (qnetd.address().matches("127\\..*|::1|localhost")) {
                 report(exam, node, "listens only on " + qnetd.address())
@@ -60,7 +62,6 @@ public final class QnetdStoppedCheck extends HealthCheck {
                         .because(test)
                         .suggestFix(
                                 "Read its journal. It may have reached its limit of clients (-m), or a firewall may block the port.",
-                                CommandRisk.ONLY_READS,
                                 journal);
             }
         } else if (qnetd.daemon() != QdeviceFacts.Daemon.SILENT) {
@@ -69,7 +70,7 @@ public final class QnetdStoppedCheck extends HealthCheck {
     }
 
     private static void reportStopped(
-            DoctorCheckContext exam, RespondingNode node, QnetdFacts qnetd, boolean isPortTaken, String journal) {
+            DoctorCheckContext exam, RespondingNode node, QnetdFacts qnetd, boolean isPortTaken, FixStep journal) {
         Optional<SystemdUnitFacts> unit = node.facts().unit(QnetdFacts.UNIT);
         boolean keepsFailing = QdeviceMessages.keepsFailing(node, QnetdFacts.UNIT);
         String state = keepsFailing ? "keeps failing" : "is not running";
@@ -83,25 +84,19 @@ public final class QnetdStoppedCheck extends HealthCheck {
         if (isPortTaken) {
             finding.suggestFix(
                     "Stop that program, or move it to another port.",
-                    CommandRisk.ONLY_READS,
-                    exam.commands().on(node.id(), "ss -ltnp sport = " + qnetd.port()));
+                    read("ss -ltnp sport = " + qnetd.port()).on(node.id()));
         } else if (keepsFailing) {
             finding.suggestFix(
                     "Remove the cause that it names; another start would fail in the same way. Its options are in"
                             + " /etc/default/corosync-qnetd.",
-                    CommandRisk.ONLY_READS,
                     journal);
         } else {
             finding.suggestFix(
                     "Start it. If this machine is no longer meant to be a qnetd, move /etc/corosync/qnetd away instead.",
-                    CommandRisk.NOTHING,
-                    exam.commands()
-                            .on(
-                                    node.id(),
-                                    (unit.filter(SystemdUnitFacts::masked).isPresent()
-                                                    ? "systemctl unmask corosync-qnetd && "
-                                                    : "")
-                                            + "systemctl enable --now corosync-qnetd"));
+                    unit.map(FixSteps::unmask)
+                            .orElse(FixSteps.NONE)
+                            .then(Systemctl.ENABLE_NOW.of(QnetdFacts.UNIT))
+                            .on(node.id()));
         }
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.dev;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;
@@ -9,13 +11,13 @@ import org.quorate.diagnosis.fact.QnetdFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 
 /** Reports a qnetd whose own certificate store is unusable or about to expire. */
 public final class QnetdStoreCheck extends HealthCheck {
@@ -54,12 +56,9 @@ public final class QnetdStoreCheck extends HealthCheck {
                 String user = FixCommandBuilder.name(qnetd.user());
                 finding.suggestFix(
                         advice,
-                        CommandRisk.NOTHING,
-                        exam.commands()
-                                .on(
-                                        node.id(),
-                                        "chown -R " + user + ": " + home + " && chmod -R u+rwX " + home
-                                                + " && systemctl restart corosync-qnetd"));
+                        change("chown -R " + user + ": " + home + " && chmod -R u+rwX " + home)
+                                .then(Systemctl.RESTART.of(QnetdFacts.UNIT))
+                                .on(node.id()));
             } else {
                 finding.suggestFix(advice);
             }

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.dev;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -9,10 +11,12 @@ import org.quorate.diagnosis.fact.QnetdProbeResult.Outcome;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixStep;
+import org.quorate.diagnosis.finding.FixSteps;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Observation;
 import org.quorate.diagnosis.finding.QdeviceFixCommands;
@@ -20,6 +24,7 @@ import org.quorate.diagnosis.finding.QnetdConnection;
 
 /** Reports each qnetd to which nodes get no TCP connection or no answer, with the step that fails. */
 public final class QnetdUnreachableCheck extends HealthCheck {
+    private static final FixStep STATUS = read("systemctl status corosync-qnetd");
 
     public QnetdUnreachableCheck() {
         super("QR-DEV-002", DoctorCheckStage.MACHINE, "The QDevice server (qnetd) is unreachable", """
@@ -145,26 +150,20 @@ public final class QnetdUnreachableCheck extends HealthCheck {
             case ROUTE ->
                 finding.suggestFix(
                         "Restore the route or the default gateway there, and look for a blackhole route.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands().on(first.node().id(), "ip route show table all"));
+                        read("ip route show table all").on(first.node().id()));
             case OWN_FIREWALL ->
                 finding.suggestFix(
                         "Allow outgoing connections to " + port
                                 + ", and make the change permanent in the firewall's configuration.",
-                        CommandRisk.NOTHING,
-                        cut.stream()
-                                .map(each -> exam.commands()
-                                        .on(
-                                                each.node().id(),
-                                                QdeviceFixCommands.allow(
-                                                        each.facts().rules().getFirst(),
-                                                        each.facts().port())))
-                                .toArray(String[]::new));
+                        FixSteps.all(cut.stream()
+                                .map(each -> QdeviceFixCommands.allow(
+                                                each.facts().rules().getFirst(),
+                                                each.facts().port())
+                                        .on(each.node().id()))));
             case HANGS ->
                 finding.suggestFix(
                         "See whether qnetd is stopped or overloaded, or another program has its port." + askThere,
-                        CommandRisk.ONLY_READS,
-                        commands.onQnetd(first.server(), "systemctl status corosync-qnetd"));
+                        commands.onQnetd(first.server(), STATUS));
             case REFUSED, NO_ANSWER -> {
                 if (!first.working(exam).isEmpty()) {
                     finding.suggestFix("qnetd works. Allow " + port
@@ -174,8 +173,13 @@ public final class QnetdUnreachableCheck extends HealthCheck {
                     finding.suggestFix(
                             "corosync-qnetd is stopped or keeps failing, listens on another address or port, or a firewall rejects the connection."
                                     + " This command examines the qnetd host.",
-                            CommandRisk.ONLY_READS,
-                            commands.onQnetd(first.server(), "'quorate doctor || systemctl status corosync-qnetd'"));
+                            commands.onQnetd(
+                                    first.server(),
+                                    FixTool.QUORATE
+                                            .read("quorate doctor")
+                                            .ifItFails(STATUS)
+                                            .orWithoutQuorate(STATUS)
+                                            .between("'", "'")));
                 } else {
                     finding.suggestFix((cut.size() == 1 && reachesNobody(first.node())
                                     ? first.node().name()

@@ -1,10 +1,11 @@
 package org.quorate.diagnosis.check.dev;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import java.util.Objects;
 import org.quorate.diagnosis.fact.QnetdProbeResult;
 import org.quorate.diagnosis.fact.QnetdProbeResult.Outcome;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -42,14 +43,15 @@ public final class QnetdWrongServerCheck extends HealthCheck {
                             isOther
                                     ? "Correct the host and the port in quorum.device.net, or move that program to another port."
                                     : "Read qnetd's journal. It may have reached its limit of clients (-m), or a proxy may stand in for it.",
-                            CommandRisk.ONLY_READS,
                             new QdeviceFixCommands(exam)
                                     .onQnetd(
                                             first.server(),
-                                            isOther
-                                                    ? "ss -ltnp sport = "
-                                                            + first.facts().port()
-                                                    : "journalctl -n 20 -u corosync-qnetd"));
+                                            read(
+                                                    isOther
+                                                            ? "ss -ltnp sport = "
+                                                                    + first.facts()
+                                                                            .port()
+                                                            : "journalctl -n 20 -u corosync-qnetd")));
         }
     }
 }

@@ -1,12 +1,13 @@
 package org.quorate.diagnosis.check.disk;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.DiskFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DiskEffects;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -59,12 +60,9 @@ public final class DiskFullCheck extends HealthCheck {
                                         ? "Free some space, but keep the qb-* files of running programs."
                                         : "Free some disk space.")
                                 + " This command lists the largest files and directories.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands()
-                                .on(
-                                        node.id(),
-                                        "du -ahx " + TextFormatting.quoted(FixCommandBuilder.absolute(disk.mount()))
-                                                + " | sort -h | tail -n 20"));
+                        read("du -ahx " + TextFormatting.quoted(FixCommandBuilder.absolute(disk.mount()))
+                                        + " | sort -h | tail -n 20")
+                                .on(node.id()));
             }
         }
     }

@@ -1,10 +1,11 @@
 package org.quorate.diagnosis.check.disk;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.DiskFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DiskEffects;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -40,13 +41,10 @@ public final class DiskReadOnlyCheck extends HealthCheck {
                 DiskEffects.explain(finding, node, directories);
                 finding.suggestFix(
                         "If 'dmesg' on that node shows disk errors, replace the disk. Otherwise remount it read-write.",
-                        new CommandRisk(
-                                "more of the file system's data, if the kernel has made it read-only because it is damaged"),
-                        exam.commands()
-                                .on(
-                                        node.id(),
-                                        "mount -o remount,rw "
-                                                + TextFormatting.quoted(FixCommandBuilder.absolute(disk.mount()))));
+                        change("mount -o remount,rw " + TextFormatting.quoted(FixCommandBuilder.absolute(disk.mount())))
+                                .on(node.id())
+                                .losing(
+                                        "more of the file system's data, if the kernel has made it read-only because it is damaged"));
             }
         }
     }

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.disk;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.NodeFacts;
@@ -9,7 +11,6 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -79,8 +80,7 @@ public final class DiskSlowCheck extends HealthCheck {
         }
         finding.suggestFix(
                 ADVICE + " This command lists the threads that are waiting for I/O.",
-                CommandRisk.ONLY_READS,
-                exam.commands().on(node.id(), "ps -eLo state,pid,wchan:30,comm | sed -n /^D/p"));
+                read("ps -eLo state,pid,wchan:30,comm | sed -n /^D/p").on(node.id()));
     }
 
     private static boolean isMountSilent(NodeFacts facts) {

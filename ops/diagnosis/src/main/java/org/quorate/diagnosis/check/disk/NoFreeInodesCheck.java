@@ -1,10 +1,11 @@
 package org.quorate.diagnosis.check.disk;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.DiskFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DiskEffects;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -54,13 +55,10 @@ public final class NoFreeInodesCheck extends HealthCheck {
                 }
                 finding.suggestFix(
                         "Delete files that are not needed. This command lists the directories with the most files.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands()
-                                .on(
-                                        node.id(),
-                                        "du --inodes -xS "
-                                                + TextFormatting.quoted(FixCommandBuilder.absolute(disk.mount()))
-                                                + " | sort -n | tail -n 20"));
+                        read("du --inodes -xS "
+                                        + TextFormatting.quoted(FixCommandBuilder.absolute(disk.mount()))
+                                        + " | sort -n | tail -n 20")
+                                .on(node.id()));
             }
         }
     }

@@ -1,11 +1,12 @@
 package org.quorate.diagnosis.check.disk;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.time.Duration;
 import java.util.Comparator;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -37,8 +38,8 @@ public final class PastDiskHangCheck extends HealthCheck {
                             .because("at " + exam.when(node, last.atMs()) + " the node logged: " + last.text())
                             .suggestFix(
                                     DiskSlowCheck.ADVICE + " This command shows the kernel's warnings.",
-                                    CommandRisk.ONLY_READS,
-                                    exam.commands().on(node.id(), "journalctl --no-pager -k -p warning --since=-2h")));
+                                    read("journalctl --no-pager -k -p warning --since=-2h")
+                                            .on(node.id())));
         }
     }
 }

@@ -1,5 +1,8 @@
 package org.quorate.diagnosis.check.disk;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import java.util.regex.Pattern;
 import org.quorate.diagnosis.fact.DiskFacts;
@@ -7,7 +10,6 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DiskEffects;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -47,13 +49,10 @@ public final class StateNotWritableCheck extends HealthCheck {
                             isForbidden
                                     ? "Look for the immutable flag, which 'chattr -i' removes, and for wrong permissions. This command shows both."
                                     : "Check the disk and its quota. This command shows the kernel's last errors.",
-                            CommandRisk.ONLY_READS,
-                            exam.commands()
-                                    .on(
-                                            node.id(),
-                                            isForbidden
-                                                    ? "lsattr -a " + directory + "; ls -la " + directory
-                                                    : "dmesg --level=err,warn | tail -n 20"));
+                            read(isForbidden
+                                            ? "lsattr -a " + directory + "; ls -la " + directory
+                                            : "dmesg --level=err,warn | tail -n 20")
+                                    .on(node.id()));
                 }
             }
             ServiceFacts.of(node.facts()).missingDirectories().forEach((unit, directory) -> {
@@ -81,9 +80,8 @@ public final class StateNotWritableCheck extends HealthCheck {
         } else {
             finding.suggestFix(
                     "Create the directory, unless a disk should be mounted there.",
-                    CommandRisk.NOTHING,
-                    exam.commands()
-                            .on(node.id(), "mkdir -p " + TextFormatting.quoted(FixCommandBuilder.absolute(directory))));
+                    change("mkdir -p " + TextFormatting.quoted(FixCommandBuilder.absolute(directory)))
+                            .on(node.id()));
         }
     }
 }

@@ -6,6 +6,7 @@ import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.PmxcfsRejoin;
 import org.quorate.diagnosis.finding.Severity;
@@ -45,7 +46,7 @@ public final class ForeignDatabaseCheck extends HealthCheck {
                         .because("its database is that of '" + tree.settings().text(NAME)
                                 + "', but the node is listed in '" + right + '\'')
                         .explains(AffectedComponent.files(node.id()));
-                PmxcfsRejoin.withNewDatabase(exam, node, finding, "");
+                PmxcfsRejoin.withNewDatabase(exam, node, finding, FixSteps.NONE);
             }
         }
     }

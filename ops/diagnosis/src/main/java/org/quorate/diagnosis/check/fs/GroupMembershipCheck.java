@@ -7,10 +7,9 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
-import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.SharedTree;
@@ -53,8 +52,7 @@ public final class GroupMembershipCheck extends HealthCheck {
                             .onlyWhenSettled()
                             .suggestFix(
                                     "If this persists, restart pmxcfs there, so that it joins again.",
-                                    CommandRisk.RESTARTS_PMXCFS,
-                                    exam.commands().restartFiles(node, FixCommandBuilder.restartPmxcfs()));
+                                    FixSteps.RESTART_PMXCFS.on(node.id()));
                     break;
                 }
             }

@@ -1,15 +1,18 @@
 package org.quorate.diagnosis.check.fs;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import org.quorate.diagnosis.fact.MountFacts;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
-import org.quorate.diagnosis.finding.CommandRisk;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
-import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 
 /** Reports files in the directory on which /etc/pve is mounted. */
 public final class HiddenFilesCheck extends HealthCheck {
@@ -47,13 +50,14 @@ public final class HiddenFilesCheck extends HealthCheck {
             // The test for a mount keeps the command from moving the cluster's own files.
             finding.suggestFix(
                     "Move them to " + aside + ", and copy what you need from there into /etc/pve.",
-                    CommandRisk.RESTARTS_PMXCFS,
-                    exam.commands()
-                            .on(
-                                    node.id(),
-                                    "systemctl stop pve-cluster && ! mountpoint -q /etc/pve && mkdir " + aside
+                    Systemctl.STOP
+                            .of(SystemdUnitFacts.FILES)
+                            .then(
+                                    change("! mountpoint -q /etc/pve && mkdir " + aside
                                             + " && find /etc/pve -mindepth 1 -maxdepth 1 -exec mv -t " + aside
-                                            + " {} + && " + FixCommandBuilder.restartPmxcfs()));
+                                            + " {} +"),
+                                    FixSteps.RESTART_PMXCFS)
+                            .on(node.id()));
         }
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.fs;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.Objects;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.MountFacts;
@@ -7,11 +9,11 @@ import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
-import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.FixStep;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.PmxcfsRejoin;
@@ -76,7 +78,7 @@ public final class LocalModeCheck extends HealthCheck {
                 .unit(SystemdUnitFacts.FILES)
                 .filter(SystemdUnitFacts::isActive)
                 .isPresent();
-        String stop = view.localPid() == 0 || isService ? "" : PmxcfsRejoin.end(view.localPid());
+        FixStep stop = PmxcfsRejoin.end(view.localPid()).onlyIf(view.localPid() != 0 && !isService);
         if (MissingFacts.isCorosyncDown(node) && isInCluster) {
             finding.because("corosync does not run there");
         }
@@ -84,28 +86,24 @@ public final class LocalModeCheck extends HealthCheck {
             finding.suggestFix(
                     "The service itself passes -l. Remove that option, and run the doctor again before you restart pve-cluster."
                             + " This command shows where it is set.",
-                    CommandRisk.ONLY_READS,
-                    exam.commands().on(node.id(), "systemctl --no-pager cat pve-cluster"));
+                    read("systemctl --no-pager cat pve-cluster").on(node.id()));
         } else if (!isInCluster) {
             finding.suggestFix(
                     "Run pmxcfs as a service again.",
-                    CommandRisk.RESTARTS_PMXCFS,
-                    exam.commands().on(node.id(), stop + FixCommandBuilder.restartPmxcfs()));
+                    stop.then(FixSteps.RESTART_PMXCFS).on(node.id()));
         } else if (view.confChangedMs() == 0 && node.facts().conf() == null) {
             finding.because("both copies of its corosync.conf were deleted, as for separating a node")
                     .explains(AffectedComponent.conf(node.id()))
                     .explains(AffectedComponent.node(node.id()))
                     .suggestFix(
                             "Run pmxcfs as a service again, which leaves the machine standalone. The doctor then says how to remove the node or bring it back.",
-                            CommandRisk.RESTARTS_PMXCFS,
-                            exam.commands().on(node.id(), stop + FixCommandBuilder.restartPmxcfs()));
+                            stop.then(FixSteps.RESTART_PMXCFS).on(node.id()));
         } else if (view.confChangedMs() != 0
                 && PmxcfsNotReplicatingCheck.allPreferTheQuorum(exam)
                 && !hasEditedConf(exam, node)) {
             finding.suggestFix(
                     PmxcfsNotReplicatingCheck.RESTART_ADVICE,
-                    PmxcfsNotReplicatingCheck.RESTART_RISK,
-                    exam.commands().on(node.id(), stop + FixCommandBuilder.restartPmxcfs()));
+                    stop.then(FixSteps.RESTART_PMXCFS).on(node.id()).losing(PmxcfsNotReplicatingCheck.RESTART_RISK));
         } else {
             finding.because(
                     view.confChangedMs() == 0

@@ -3,9 +3,9 @@ package org.quorate.diagnosis.check.fs;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -33,8 +33,9 @@ public final class LostChangesCheck extends HealthCheck {
                                 "it has " + TextFormatting.count(kept, "saved database") + " that nobody has discarded")
                         .suggestFix(
                                 "Review the changes. Restore what you need with --restore, then delete the copy with --discard.",
-                                CommandRisk.ONLY_READS,
-                                exam.commands().on(node.id(), exam.commands().quorate("fs conflicts" + which)));
+                                FixTool.CLUSTER
+                                        .read("quorate fs conflicts" + which)
+                                        .on(node.id()));
             }
         }
     }

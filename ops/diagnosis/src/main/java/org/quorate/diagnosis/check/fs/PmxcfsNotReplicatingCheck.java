@@ -9,13 +9,15 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixStep;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.PmxcfsRejoin;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 
 /** Reports a node whose pmxcfs is running but has not joined the replication group. */
 public final class PmxcfsNotReplicatingCheck extends HealthCheck {
@@ -24,8 +26,8 @@ public final class PmxcfsNotReplicatingCheck extends HealthCheck {
             "Restart pmxcfs as a service. If the cluster has written meanwhile, its files replace the changes made"
                     + " there in local mode, which 'quorate fs conflicts' on that node then lists and restores."
                     + " Otherwise all nodes take those changes.";
-    static final CommandRisk RESTART_RISK = new CommandRisk(
-            "either what was written on that node alone, which it keeps a copy of, or the cluster's version of the files that were changed there");
+    static final String RESTART_RISK =
+            "either what was written on that node alone, which it keeps a copy of, or the cluster's version of the files that were changed there";
 
     public PmxcfsNotReplicatingCheck() {
         super("QR-FS-002", DoctorCheckStage.SYMPTOM, "pmxcfs on a node is not replicating", """
@@ -55,14 +57,13 @@ public final class PmxcfsNotReplicatingCheck extends HealthCheck {
                             .contains(node.facts().nodeId())
                     // Without a working ring, pmxcfs may be unable to join its group.
                     && ring.quorate()) {
-                String end = node.facts()
+                Optional<FixStep> end = node.facts()
                         .program(ProcessFacts.FILES)
                         .filter(_ -> node.facts()
                                 .unit(SystemdUnitFacts.FILES)
                                 .filter(SystemdUnitFacts::isActive)
                                 .isEmpty())
-                        .map(files -> PmxcfsRejoin.end(files.pid()))
-                        .orElse("");
+                        .map(files -> PmxcfsRejoin.end(files.pid()));
                 FindingBuilder findingBuilder = exam.report(
                                 Severity.FAILURE,
                                 node.id(),
@@ -80,8 +81,11 @@ public final class PmxcfsNotReplicatingCheck extends HealthCheck {
                 if (allPreferTheQuorum(exam)) {
                     findingBuilder.suggestFix(
                             RESTART_ADVICE,
-                            RESTART_RISK,
-                            exam.commands().restartFiles(node, end + "systemctl restart pve-cluster"));
+                            end.filter(_ -> exam.cluster().localDirOption() == null)
+                                    .orElse(FixSteps.NONE)
+                                    .then(Systemctl.RESTART.of(SystemdUnitFacts.FILES))
+                                    .on(node.id())
+                                    .losing(RESTART_RISK));
                 } else {
                     findingBuilder
                             .because("a node runs, or may run, the pmxcfs of Proxmox VE or of an earlier release")

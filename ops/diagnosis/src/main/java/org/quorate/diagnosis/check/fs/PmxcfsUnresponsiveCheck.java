@@ -1,16 +1,18 @@
 package org.quorate.diagnosis.check.fs;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 
 /** Reports a node whose pmxcfs is paused or hangs. */
 public final class PmxcfsUnresponsiveCheck extends HealthCheck {
@@ -42,18 +44,16 @@ public final class PmxcfsUnresponsiveCheck extends HealthCheck {
                                         : "process " + files.pid() + " is in state T (stopped)")
                         .suggestFix(
                                 "Resume pmxcfs.",
-                                CommandRisk.NOTHING,
-                                exam.commands()
-                                        .on(
-                                                node.id(),
-                                                isFrozen ? "systemctl thaw pve-cluster" : "kill -CONT " + files.pid()));
+                                (isFrozen
+                                                ? Systemctl.THAW.of(SystemdUnitFacts.FILES)
+                                                : change("kill -CONT " + files.pid()))
+                                        .on(node.id()));
             } else if (pmxcfsFacts != null && pmxcfsFacts.state() == PmxcfsFacts.State.SILENT) {
                 report(exam, node, pmxcfsFacts.mount() + " does not respond on that node")
                         .about(AffectedComponent.files(node.id()))
                         .suggestFix(
                                 "Check the node's disk and memory first. If they are healthy and this persists, restart pmxcfs.",
-                                CommandRisk.RESTARTS_PMXCFS,
-                                exam.commands().restartFiles(node, "systemctl restart pve-cluster"));
+                                Systemctl.RESTART.of(SystemdUnitFacts.FILES).on(node.id()));
             }
         }
     }

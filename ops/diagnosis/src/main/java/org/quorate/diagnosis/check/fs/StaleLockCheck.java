@@ -1,11 +1,14 @@
 package org.quorate.diagnosis.check.fs;
 
+import static org.quorate.diagnosis.finding.FixEffect.General.DISTURBS_CLUSTER;
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.TreeMap;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.SharedTree;
@@ -46,12 +49,12 @@ public final class StaleLockCheck extends HealthCheck {
                                 .because(lock + " was last renewed at " + exam.when(shared.source(), renewedMs))
                                 .suggestFix(
                                         "Make sure that no task hangs with this lock, then remove it. The command leaves a lock alone that was renewed meanwhile.",
-                                        new CommandRisk("the protection of a task that still runs under this lock"),
-                                        exam.commands()
-                                                .on(
-                                                        shared.source().id(),
+                                        change(
                                                         "find " + TextFormatting.quoted(lock)
-                                                                + " -maxdepth 0 -mmin +2 -exec rm -r {} +"));
+                                                                + " -maxdepth 0 -mmin +2 -exec rm -r {} +",
+                                                        DISTURBS_CLUSTER)
+                                                .on(shared.source().id())
+                                                .losing("the protection of a task that still runs under this lock"));
                     } else if (isHeldTooLong(exam, name, shared.ageMs(renewedMs))) {
                         exam.report(
                                         Severity.WARNING,
@@ -63,13 +66,9 @@ public final class StaleLockCheck extends HealthCheck {
                                         + ", and no node runs pvecm")
                                 .suggestFix(
                                         "If this lasts, find the task that hangs with the lock, and end it. The lock expires two minutes after its last renewal. This command shows which node has written it.",
-                                        CommandRisk.ONLY_READS,
-                                        exam.commands()
-                                                .on(
-                                                        shared.source().id(),
-                                                        exam.commands()
-                                                                .quorate("fs log "
-                                                                        + TextFormatting.quoted("priv/lock/" + name))));
+                                        FixTool.CLUSTER
+                                                .read("quorate fs log " + TextFormatting.quoted("priv/lock/" + name))
+                                                .on(shared.source().id()));
                     }
                 }));
     }

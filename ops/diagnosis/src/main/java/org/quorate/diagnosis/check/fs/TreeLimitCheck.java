@@ -1,11 +1,12 @@
 package org.quorate.diagnosis.check.fs;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.TreeMap;
 import org.quorate.diagnosis.fact.MountFacts;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -47,22 +48,16 @@ public final class TreeLimitCheck extends HealthCheck {
                     .because("it holds " + (usage.bytes() >> 20) + " of " + (usage.maxBytes() >> 20) + " MiB")
                     .suggestFix(
                             "Move what is not configuration out of it. This command lists the largest files.",
-                            CommandRisk.ONLY_READS,
-                            exam.commands()
-                                    .on(
-                                            node.id(),
-                                            "find " + mount + " -type f -printf '%s %p\\n' | sort -n | tail -n 20"));
+                            read("find " + mount + " -type f -printf '%s %p\\n' | sort -n | tail -n 20")
+                                    .on(node.id()));
         }
         if (usage != null && isNear(usage.entries(), usage.maxEntries())) {
             report(exam, usage.maxEntries() - usage.entries() < FEW_ENTRIES, "number of files")
                     .because("it holds " + usage.entries() + " of " + usage.maxEntries() + " files and directories")
                     .suggestFix(
                             "Delete what is not needed. This command lists the directories with the most entries.",
-                            CommandRisk.ONLY_READS,
-                            exam.commands()
-                                    .on(
-                                            node.id(),
-                                            "find " + mount + " -printf '%h\\n' | sort | uniq -c | sort -n | tail"));
+                            read("find " + mount + " -printf '%h\\n' | sort | uniq -c | sort -n | tail")
+                                    .on(node.id()));
         }
         new TreeMap<>(view.largeFiles()).forEach((file, bytes) -> {
             if (isNear(bytes, MAX_FILE_BYTES)) {

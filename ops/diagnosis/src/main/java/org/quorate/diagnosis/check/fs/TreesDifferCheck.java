@@ -1,13 +1,15 @@
 package org.quorate.diagnosis.check.fs;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.List;
 import java.util.Objects;
 import org.quorate.diagnosis.fact.ReplicationFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.SharedTree;
@@ -44,18 +46,17 @@ public final class TreesDifferCheck extends HealthCheck {
             boolean isBehind = others.stream().anyMatch(other -> of(other).version() > of(node).version());
             if (!others.isEmpty() && (isBehind || others.size() >= agreeing)) {
                 RespondingNode other = others.getFirst();
+                String backup = "/root/pve-" + node.facts().takenMs() / 1000;
                 exam.report(Severity.FAILURE, node.id(), "/etc/pve on " + node + " differs from that on " + other)
                         .because(describe(node) + "; " + describe(other))
                         .about(Part.CONSISTENCY.of(node.id()))
                         .suggestFix(
                                 "Back up both sides, and restart pmxcfs on the node whose files are wrong, so that it compares them with the others."
                                         + " This command makes the backup on " + node.name() + '.',
-                                CommandRisk.NOTHING,
-                                exam.commands()
-                                        .on(
-                                                node.id(),
-                                                "quorate fs backup /root/pve-"
-                                                        + node.facts().takenMs() / 1000 + ".db"));
+                                FixTool.QUORATE
+                                        .change("quorate fs backup " + backup + ".db")
+                                        .orWithoutQuorate(change("tar -C /etc/pve -cf " + backup + ".tar ."))
+                                        .on(node.id()));
             }
         }
     }

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.fs;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -10,11 +12,10 @@ import org.quorate.diagnosis.fact.ReplicationFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
-import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Observation;
 import org.quorate.diagnosis.finding.Severity;
@@ -76,15 +77,12 @@ public final class WritesStalledCheck extends HealthCheck {
                 .because("pmxcfs on " + node.name() + " has waited for "
                         + TextFormatting.duration(replication.stalledMs()) + ": " + replication.reason());
         if (culprit.isPresent()) {
-            finding.suggestFix(
-                    "Restart pmxcfs on that node.",
-                    CommandRisk.RESTARTS_PMXCFS,
-                    exam.commands().on(culprit.get(), FixCommandBuilder.restartPmxcfs()));
+            finding.suggestFix("Restart pmxcfs on that node.", FixSteps.RESTART_PMXCFS.on(culprit.get()));
         } else {
             finding.suggestFix(
                     "Look for retransmissions in the log. A link that loses large packets lets the token pass, but not the data.",
-                    CommandRisk.ONLY_READS,
-                    exam.commands().on(node.id(), "journalctl --no-pager -n 40 -u corosync -u pve-cluster"));
+                    read("journalctl --no-pager -n 40 -u corosync -u pve-cluster")
+                            .on(node.id()));
         }
     }
 }

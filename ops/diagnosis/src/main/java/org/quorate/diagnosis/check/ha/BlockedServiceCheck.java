@@ -9,10 +9,10 @@ import org.quorate.diagnosis.fact.HaLocalFacts.Instance;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.HaRuleFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
@@ -76,8 +76,9 @@ public final class BlockedServiceCheck extends HealthCheck {
                 waits.apply("is set to " + first.requested())
                         .suggestFix(
                                 "Start " + sid + ", or set " + service.id() + " to stopped too.",
-                                new CommandRisk("whatever " + sid + " was " + first.requested() + " for"),
-                                new HaFixCommands(ha).haManager("set " + HaFixCommands.word(sid) + " --state started"));
+                                new HaFixCommands(ha)
+                                        .change(FixTool.PROXMOX, "set " + HaFixCommands.word(sid) + " --state started")
+                                        .losing("whatever " + sid + " was " + first.requested() + " for"));
             }
         }
     }
@@ -124,7 +125,6 @@ public final class BlockedServiceCheck extends HealthCheck {
                                 : AffectedComponent.haService(service.id()))
                 .suggestFix(
                         "Make another node available, or relax the rules. This command shows why each node is excluded.",
-                        CommandRisk.ONLY_READS,
-                        new HaFixCommands(ha).haManager("explain " + HaFixCommands.word(service)));
+                        new HaFixCommands(ha).explain(service.id()));
     }
 }

@@ -65,7 +65,6 @@ public final class DeadLrmCheck extends HealthCheck {
                             .toList())
                     .suggestFix(
                             "Start the HA daemons there. 'journalctl -u quorate-ha' shows why they have stopped or what they wait for.",
-                            HaFixCommands.STARTS_DAEMONS,
                             new HaFixCommands(ha).startDaemons(node.name()));
         }
     }

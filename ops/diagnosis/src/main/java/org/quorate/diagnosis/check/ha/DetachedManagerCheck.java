@@ -46,10 +46,7 @@ public final class DetachedManagerCheck extends HealthCheck {
                         .because("it left " + TextFormatting.count(node.activeServices(), "HA service")
                                 + " to the guard " + TextFormatting.duration(ageMs) + " ago")
                         .about(AffectedComponent.Part.HA_LRM.of(ha.id(node.name())))
-                        .suggestFix(
-                                "Start the HA manager there.",
-                                HaFixCommands.STARTS_DAEMONS,
-                                new HaFixCommands(ha).startDaemons(node.name()));
+                        .suggestFix("Start the HA manager there.", new HaFixCommands(ha).startDaemons(node.name()));
             }
         }
     }

@@ -1,8 +1,8 @@
 package org.quorate.diagnosis.check.ha;
 
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.PreflightFindings;
@@ -27,12 +27,15 @@ public final class EarlierStartFailureCheck extends HealthCheck {
 
     private static void report(PreflightFindings findings) {
         findings.grouped(Obstacle.Kind.EARLIER_FAILURE)
-                .forEach((obstacles, services) -> findings.warn(services, "failed at the last attempt", obstacles)
-                        .suggestFix(
-                                "Correct the cause first. Then move the service there to prove that, or clear the record with this command.",
-                                new CommandRisk(
-                                        "the record of the failures; a service that has failed is restarted, and one that a rule wants on that node moves there"),
-                                new HaFixCommands(findings.ha())
-                                        .haManager("cleanup " + HaFixCommands.word(services.getFirst()))));
+                .forEach(
+                        (obstacles, services) -> findings.warn(services, "failed at the last attempt", obstacles)
+                                .suggestFix(
+                                        "Correct the cause first. Then move the service there to prove that, or clear the record with this command.",
+                                        new HaFixCommands(findings.ha())
+                                                .change(
+                                                        FixTool.QUORATE,
+                                                        "cleanup " + HaFixCommands.word(services.getFirst()))
+                                                .losing(
+                                                        "the record of the failures; a service that has failed is restarted, and one that a rule wants on that node moves there")));
     }
 }

@@ -7,7 +7,6 @@ import org.quorate.diagnosis.fact.HaDeviceFacts;
 import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
@@ -70,8 +69,7 @@ public final class FailingFenceDeviceCheck extends HealthCheck {
                 .explains(AffectedComponent.Part.HA_FENCING.of(ha.id(node)))
                 .suggestFix(
                         "Repair the device, or correct it with 'quorate ha-manager fence-device set'. This command tests it.",
-                        CommandRisk.ONLY_READS,
-                        new HaFixCommands(ha).haManager("fence-test " + FixCommandBuilder.name(node)));
+                        new HaFixCommands(ha).query("fence-test " + FixCommandBuilder.name(node)));
     }
 
     /** Returns the last error of the node's devices. An earlier master may have recorded it. */

@@ -3,10 +3,10 @@ package org.quorate.diagnosis.check.ha;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
@@ -36,8 +36,9 @@ public final class HaDisarmedCheck extends HealthCheck {
             ha.state().services().forEach(service -> finding.explains(AffectedComponent.haService(service.id())));
             finding.suggestFix(
                     "Arm HA when the work on the cluster is done.",
-                    new CommandRisk("a node that loses quorum afterwards, because its watchdog resets it"),
-                    new HaFixCommands(ha).haManager("crm-command arm-ha"));
+                    new HaFixCommands(ha)
+                            .change(FixTool.QUORATE, "crm-command arm-ha")
+                            .losing("a node that loses quorum afterwards, because its watchdog resets it"));
         }
     }
 }

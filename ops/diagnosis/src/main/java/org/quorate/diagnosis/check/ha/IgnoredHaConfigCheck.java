@@ -2,7 +2,6 @@ package org.quorate.diagnosis.check.ha;
 
 import java.util.List;
 import org.quorate.diagnosis.fact.HaOverview;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HaFixCommands;
@@ -33,8 +32,7 @@ public final class IgnoredHaConfigCheck extends HealthCheck {
                     .because(problems)
                     .suggestFix(
                             "Correct the files, or remove the rules that conflict. This command lists the rules.",
-                            CommandRisk.ONLY_READS,
-                            new HaFixCommands(ha).haManager("rules config"));
+                            new HaFixCommands(ha).query("rules config"));
         }
     }
 }

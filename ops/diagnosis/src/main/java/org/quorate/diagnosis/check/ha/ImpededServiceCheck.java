@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.ha;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.Optional;
 import java.util.function.Function;
 import org.quorate.diagnosis.fact.HaClusterState.Service;
@@ -11,7 +13,6 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -77,23 +78,19 @@ public final class ImpededServiceCheck extends HealthCheck {
                         .because(object + " is active, so it counts as running")
                         .suggestFix(
                                 "Let it continue, unless the node has lost its lease.",
-                                new CommandRisk("nothing while " + node.name()
-                                        + " has quorum and the service; otherwise it can run twice"),
-                                node.facts().unknown().containsKey(NodeFacts.HA_HISTORY)
-                                        ? ""
-                                        : commands.resume(node.id(), impediment));
+                                HaFixCommands.resume(node.id(), impediment)
+                                        .onlyIf(!node.facts().unknown().containsKey(NodeFacts.HA_HISTORY))
+                                        .losing("nothing while " + node.name()
+                                                + " has quorum and the service; otherwise it can run twice"));
             case Impediment.DISK_FULL ->
                 failure.apply("the file system " + object + ", which " + where + " uses, is full")
                         .because("it has no inodes left, or less than 1 MiB for users other than root")
                         .explains(AffectedComponent.Part.SPACE.of(node.id()))
                         .suggestFix(
                                 "Free some space. This command lists the largest files and directories.",
-                                CommandRisk.ONLY_READS,
-                                exam.commands()
-                                        .on(
-                                                node.id(),
-                                                "du -ahx " + TextFormatting.quoted(FixCommandBuilder.absolute(object))
-                                                        + " | sort -h | tail -n 20"));
+                                read("du -ahx " + TextFormatting.quoted(FixCommandBuilder.absolute(object))
+                                                + " | sort -h | tail -n 20")
+                                        .on(node.id()));
             case Impediment.ADDRESS_TAKEN ->
                 failure.apply("another machine also has the address of " + where)
                         .because("the MAC address " + object + " answers for it, so clients reach either machine")
@@ -113,9 +110,8 @@ public final class ImpededServiceCheck extends HealthCheck {
                         .because("it still runs, but cannot be started there again")
                         .suggestFix(
                                 "Unmask or restore the unit. This command shows its state.",
-                                CommandRisk.ONLY_READS,
-                                exam.commands()
-                                        .on(node.id(), "systemctl status --no-pager " + HaFixCommands.word(object)));
+                                read("systemctl status --no-pager " + HaFixCommands.word(object))
+                                        .on(node.id()));
             case Impediment.RELOAD_FAILED ->
                 exam.report(
                                 Severity.WARNING,
@@ -129,7 +125,6 @@ public final class ImpededServiceCheck extends HealthCheck {
                         .because("it still runs, but its next start may fail too")
                         .suggestFix(
                                 "Correct its configuration, and reload it again. This command shows more.",
-                                CommandRisk.ONLY_READS,
                                 commands.journal(node.name(), sid));
             default -> {}
         }

@@ -10,7 +10,6 @@ import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HaFixCommands;
@@ -81,7 +80,6 @@ public final class ManagerComplaintCheck extends HealthCheck {
                 .infers(log)
                 .suggestFix(
                         "This command shows more.",
-                        CommandRisk.ONLY_READS,
                         new HaFixCommands(ha)
                                 .journal(node.name(), service.map(Service::id).orElse("")));
     }

@@ -6,6 +6,7 @@ import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixStep;
 import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
@@ -38,7 +39,7 @@ public final class NoMasterCheck extends HealthCheck {
         }
         long ageMs = ha.ageMs(state.master(), state.masterMs());
         boolean isChanging = ageMs < TAKEOVER_MS;
-        String start = new HaFixCommands(ha).startDaemons(ha.source().name());
+        FixStep start = new HaFixCommands(ha).startDaemons(ha.source().name());
         // Any member could become the master, so a stopped manager explains this only if they all are.
         if (state.nodes().stream().allMatch(node -> !ha.isMember(node.name()) || ha.isManagerStopped(node.name()))) {
             exam.dependency(AffectedComponent.Part.HA_LRM.of(ha.source().id()), AffectedComponent.haMaster());
@@ -62,7 +63,6 @@ public final class NoMasterCheck extends HealthCheck {
                                                 + ", if its HA daemons are running."
                                         : "Start the HA daemons on every node.")
                                 + " 'journalctl -u quorate-ha' shows why they have stopped or what they wait for.",
-                        HaFixCommands.STARTS_DAEMONS,
                         start);
     }
 }

@@ -4,7 +4,6 @@ import java.util.List;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HaFixCommands;
@@ -50,8 +49,7 @@ public final class NoRecoveryNodeCheck extends HealthCheck {
                                     .toList()))
                     .suggestFix(
                             "Bring a node back that the rules allow, or relax the rules. This command shows why each node is excluded.",
-                            CommandRisk.ONLY_READS,
-                            new HaFixCommands(ha).haManager("explain " + HaFixCommands.word(stranded.getFirst())));
+                            new HaFixCommands(ha).explain(stranded.getFirst().id()));
         }
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.ha;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.Optional;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaFacts;
@@ -8,7 +10,6 @@ import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -47,9 +48,8 @@ public final class NoWatchdogCheck extends HealthCheck {
                     .about(AffectedComponent.Part.HA_WATCHDOG.of(node.id()))
                     .suggestFix(
                             "Give the node a watchdog, and then restart its HA daemons. With leases, a fence device is enough. This command shows why the guard has no watchdog.",
-                            CommandRisk.ONLY_READS,
-                            exam.commands()
-                                    .on(node.id(), "journalctl --no-pager -n 20 -u " + SystemdUnitFacts.WATCHDOG_MUX));
+                            read("journalctl --no-pager -n 20 -u " + SystemdUnitFacts.WATCHDOG_MUX)
+                                    .on(node.id()));
         }
     }
 

@@ -3,9 +3,9 @@ package org.quorate.diagnosis.check.ha;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaGuardFacts;
 import org.quorate.diagnosis.fact.HaOverview;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
@@ -33,17 +33,20 @@ public final class PauseOnSharedStorageCheck extends HealthCheck {
                 continue;
             }
             guard.frozenOnSharedStorage()
-                    .forEach((sid, storage) -> exam.report(
-                                    Severity.WARNING,
-                                    ha.id(node.name()),
-                                    sid + " has on-isolation freeze, but uses shared storage")
-                            .because("on " + ha.title(node.name()) + " it uses " + storage)
-                            .suggestFix(
-                                    "Have the node reset when it is isolated, so that none of its writes arrives after the failover.",
-                                    new CommandRisk(
-                                            "nothing at once; when the node is isolated it is reset, with all that runs on it"),
-                                    new HaFixCommands(ha)
-                                            .haManager("set " + HaFixCommands.word(sid) + " --on-isolation reset")));
+                    .forEach(
+                            (sid, storage) -> exam.report(
+                                            Severity.WARNING,
+                                            ha.id(node.name()),
+                                            sid + " has on-isolation freeze, but uses shared storage")
+                                    .because("on " + ha.title(node.name()) + " it uses " + storage)
+                                    .suggestFix(
+                                            "Have the node reset when it is isolated, so that none of its writes arrives after the failover.",
+                                            new HaFixCommands(ha)
+                                                    .change(
+                                                            FixTool.QUORATE,
+                                                            "set " + HaFixCommands.word(sid) + " --on-isolation reset")
+                                                    .losing(
+                                                            "nothing at once; when the node is isolated it is reset, with all that runs on it")));
         }
     }
 }

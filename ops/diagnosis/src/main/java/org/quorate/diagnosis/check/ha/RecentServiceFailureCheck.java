@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import org.quorate.diagnosis.fact.HaClusterState.Service;
 import org.quorate.diagnosis.fact.HaOverview;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -55,7 +54,6 @@ public final class RecentServiceFailureCheck extends HealthCheck {
         finding.suggestFix(
                 "Fix the cause, and then run 'quorate ha-manager cleanup " + HaFixCommands.word(service)
                         + "'. This command shows more.",
-                CommandRisk.ONLY_READS,
                 new HaFixCommands(ha).journal(node, service.id()));
     }
 }

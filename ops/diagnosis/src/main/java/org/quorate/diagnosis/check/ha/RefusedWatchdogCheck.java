@@ -1,10 +1,11 @@
 package org.quorate.diagnosis.check.ha;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import org.quorate.diagnosis.fact.HaDeviceFacts;
 import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -33,12 +34,8 @@ public final class RefusedWatchdogCheck extends HealthCheck {
                         .because(String.join("; ", devices.refusedWatchdogs()))
                         .suggestFix(
                                 "Correct the cause, and reboot the node. This command shows how the guard has chosen.",
-                                CommandRisk.ONLY_READS,
-                                exam.commands()
-                                        .on(
-                                                node.id(),
-                                                "journalctl --no-pager -b -g watchdog -u "
-                                                        + SystemdUnitFacts.WATCHDOG_MUX));
+                                read("journalctl --no-pager -b -g watchdog -u " + SystemdUnitFacts.WATCHDOG_MUX)
+                                        .on(node.id()));
             }
         }
     }

@@ -3,7 +3,6 @@ package org.quorate.diagnosis.check.ha;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HaFixCommands;
@@ -40,8 +39,7 @@ public final class SecondCopyCheck extends HealthCheck {
                                 "If the manager does not stop this copy within 20 s, stop it by hand or power "
                                         + node.name()
                                         + " off. Then check the data of the service. This command shows where it belongs.",
-                                CommandRisk.ONLY_READS,
-                                new HaFixCommands(ha).haManager("explain " + HaFixCommands.word(sid)));
+                                new HaFixCommands(ha).explain(sid));
             }
         }
     }

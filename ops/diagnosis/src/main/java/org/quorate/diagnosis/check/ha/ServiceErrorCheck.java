@@ -4,7 +4,6 @@ import java.util.List;
 import org.quorate.diagnosis.fact.HaClusterState.Service;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.HaServiceDetails;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -61,9 +60,8 @@ public final class ServiceErrorCheck extends HealthCheck {
         HaServiceFailure.link(ha, finding, service, failures);
         finding.suggestFix(
                 advice(service) + " This command shows more.",
-                CommandRisk.ONLY_READS,
                 failures.isEmpty()
-                        ? commands.haManager("explain " + HaFixCommands.word(service))
+                        ? commands.explain(service.id())
                         : commands.journal(failures.getFirst().node(), service.id()));
     }
 

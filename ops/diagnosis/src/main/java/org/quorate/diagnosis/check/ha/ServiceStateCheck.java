@@ -5,7 +5,6 @@ import org.quorate.diagnosis.fact.HaClusterState.Service;
 import org.quorate.diagnosis.fact.HaLocalFacts;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -71,9 +70,6 @@ public final class ServiceStateCheck extends HealthCheck {
         (hasJob ? finding.explains(component) : finding.about(component))
                 .suggestFix(
                         "If this lasts, find out what it waits for. This command shows more.",
-                        CommandRisk.ONLY_READS,
-                        hasJob
-                                ? commands.journal(service.node(), service.id())
-                                : commands.haManager("explain " + HaFixCommands.word(service)));
+                        hasJob ? commands.journal(service.node(), service.id()) : commands.explain(service.id()));
     }
 }

@@ -2,7 +2,6 @@ package org.quorate.diagnosis.check.ha;
 
 import java.util.List;
 import org.quorate.diagnosis.fact.HaOverview;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -38,7 +37,8 @@ public final class SlowFailoverCheck extends HealthCheck {
                         + time.consensusMillis() + " ms")
                 .suggestFix(
                         time.advice(),
-                        new CommandRisk("a node that stalls for longer than the new timeout, which is then evicted"),
-                        exam.commands().setTotem(time.recommendedTimeouts(), List.of("consensus")));
+                        exam.commands()
+                                .setTotem(time.recommendedTimeouts(), List.of("consensus"))
+                                .losing("a node that stalls for longer than the new timeout, which is then evicted"));
     }
 }

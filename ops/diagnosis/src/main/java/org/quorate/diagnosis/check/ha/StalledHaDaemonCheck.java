@@ -8,12 +8,13 @@ import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 import org.quorate.diagnosis.finding.UnitCommands;
 
 /** Reports HA daemons that are paused or masked, and a manager without its guard. */
@@ -47,8 +48,7 @@ public final class StalledHaDaemonCheck extends HealthCheck {
                     .explains(AffectedComponent.unit(node.id(), name))
                     .suggestFix(
                             "Let it continue.",
-                            HaFixCommands.STARTS_DAEMONS,
-                            new HaFixCommands(ha).resume(node.id(), stall));
+                            HaFixCommands.resume(node.id(), stall).losing(HaFixCommands.STARTS_DAEMONS));
         }
         boolean isMissed = name.equals(SystemdUnitFacts.WATCHDOG_MUX)
                 && unit.state().equals("inactive")
@@ -57,7 +57,7 @@ public final class StalledHaDaemonCheck extends HealthCheck {
                         .unit(name)
                         .filter(details -> !details.hasJob())
                         .isPresent();
-        String unmask = "systemctl unmask " + name;
+
         if (isMissed) {
             exam.report(
                             Severity.WARNING,
@@ -68,14 +68,14 @@ public final class StalledHaDaemonCheck extends HealthCheck {
                     .explains(Part.HA_WATCHDOG.of(node.id()))
                     .suggestFix(
                             "Start it.",
-                            HaFixCommands.STARTS_DAEMONS,
-                            exam.commands()
-                                    .on(node.id(), (unit.masked() ? unmask + " && " : "") + "systemctl start " + name));
+                            FixSteps.unmask(unit)
+                                    .then(Systemctl.START.of(name))
+                                    .on(node.id())
+                                    .losing(HaFixCommands.STARTS_DAEMONS));
         } else if (unit.masked() && unit.isActive()) {
             exam.report(Severity.WARNING, node.id(), name + " on " + node + " is masked, so it will not start again")
                     .because(UnitCommands.state(exam, node, unit))
-                    .suggestFix(
-                            "Unmask it.", CommandRisk.NOTHING, exam.commands().on(node.id(), unmask));
+                    .suggestFix("Unmask it.", FixSteps.unmask(unit).on(node.id()));
         }
     }
 }

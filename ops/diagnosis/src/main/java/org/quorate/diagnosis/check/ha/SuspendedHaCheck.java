@@ -6,10 +6,10 @@ import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
@@ -57,8 +57,9 @@ public final class SuspendedHaCheck extends HealthCheck {
                 .because(hosts.isEmpty() ? List.of() : List.of("it runs on " + TextFormatting.all(hosts)))
                 .suggestFix(
                         "Let HA manage it again when the work on it is done.",
-                        new CommandRisk("HA starts the service if it is stopped, and stops all copies but one"),
-                        new HaFixCommands(ha).haManager("set " + HaFixCommands.word(service) + " --state started"));
+                        new HaFixCommands(ha)
+                                .change(FixTool.PROXMOX, "set " + HaFixCommands.word(service) + " --state started")
+                                .losing("HA starts the service if it is stopped, and stops all copies but one"));
     }
 
     private static void reportMaintenance(DoctorCheckContext exam, HaOverview ha, String node) {
@@ -79,11 +80,11 @@ public final class SuspendedHaCheck extends HealthCheck {
                                 : List.of())
                 .suggestFix(
                         "End the maintenance when the work on the node is done.",
-                        new CommandRisk("the services that have left the node move back, which restarts all but VMs"),
-                        ha.state().isDisarmed()
-                                ? ""
-                                : new HaFixCommands(ha)
-                                        .haManager("crm-command node-maintenance disable "
-                                                + FixCommandBuilder.name(node)));
+                        new HaFixCommands(ha)
+                                .change(
+                                        FixTool.PROXMOX,
+                                        "crm-command node-maintenance disable " + FixCommandBuilder.name(node))
+                                .onlyIf(!ha.state().isDisarmed())
+                                .losing("the services that have left the node move back, which restarts all but VMs"));
     }
 }

@@ -49,7 +49,6 @@ public final class UnmanagedServiceCheck extends HealthCheck {
                             + node.mode())
                     .suggestFix(
                             "Start the node and its HA daemons. The master then manages the services again.",
-                            HaFixCommands.STARTS_DAEMONS,
                             new HaFixCommands(ha).startDaemons(node.name()));
         }
     }

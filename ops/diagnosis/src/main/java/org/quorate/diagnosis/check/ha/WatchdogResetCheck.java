@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.Optional;
 import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -48,9 +48,6 @@ public final class WatchdogResetCheck extends HealthCheck {
         if (event.isFreshAt(node.facts().takenMs())) {
             finding.justHappened();
         }
-        finding.suggestFix(
-                "Look at the events that led to it.",
-                CommandRisk.ONLY_READS,
-                exam.commands().quorate("history"));
+        finding.suggestFix("Look at the events that led to it.", FixSteps.history(""));
     }
 }

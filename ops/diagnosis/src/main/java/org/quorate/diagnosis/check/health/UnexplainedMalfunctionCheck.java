@@ -8,7 +8,6 @@ import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -73,11 +72,6 @@ public final class UnexplainedMalfunctionCheck extends HealthCheck {
         finding.suggestFix(
                 "The cause is unknown. This command shows what the service has logged;"
                         + " 'quorate report' collects everything for a bug report.",
-                CommandRisk.ONLY_READS,
-                log(exam, id, malfunction.unit()));
-    }
-
-    private static String log(DoctorCheckContext exam, long id, String unit) {
-        return exam.commands().log(id, unit, 50);
+                exam.commands().log(id, malfunction.unit(), 50));
     }
 }

@@ -8,10 +8,10 @@ import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.fact.TrustFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Severity;
@@ -20,7 +20,6 @@ import org.quorate.diagnosis.finding.SharedTree;
 /** Reports a certificate of a node, or of the cluster's CA, that cannot be used. */
 public final class CertificateCheck extends HealthCheck {
     private static final long NOTICE_MS = Duration.ofDays(7).toMillis();
-    private static final String RENEW = "pvecm updatecerts --force";
 
     public CertificateCheck() {
         super("QR-JOIN-008", DoctorCheckStage.SERVICE, "A certificate is missing, mismatched or expired", """
@@ -104,18 +103,18 @@ public final class CertificateCheck extends HealthCheck {
             finding.suggestFix(
                     "Restore the CA's files if you can: 'quorate fs log PATH' lists their earlier versions. Otherwise create a new CA,"
                             + " and new certificates on all nodes.",
-                    new CommandRisk("the trust of every client that knows the old CA or a node's fingerprint"),
-                    exam.nodes().stream()
-                            .filter(each -> SharedTree.on(each).isPresent())
-                            .map(each -> exam.commands().on(each.id(), RENEW))
-                            .toArray(String[]::new));
+                    FixSteps.all(exam.nodes().stream()
+                                    .filter(each -> SharedTree.on(each).isPresent())
+                                    .map(each -> FixSteps.RENEW_CERTIFICATE.on(each.id())))
+                            .losing("the trust of every client that knows the old CA or a node's fingerprint"));
         } else {
             finding.suggestFix(
                     "Issue a new certificate."
                             + (node.facts().pveCluster().isEmpty() ? "" : " Then restart pveproxy there."),
-                    new CommandRisk(
-                            "the trust of clients that know the old fingerprint, and open join tokens of that node"),
-                    exam.commands().on(node.id(), RENEW));
+                    FixSteps.RENEW_CERTIFICATE
+                            .on(node.id())
+                            .losing(
+                                    "the trust of clients that know the old fingerprint, and open join tokens of that node"));
         }
     }
 }

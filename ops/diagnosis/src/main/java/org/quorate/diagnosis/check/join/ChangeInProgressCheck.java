@@ -5,10 +5,10 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Severity;
@@ -47,10 +47,7 @@ public final class ChangeInProgressCheck extends HealthCheck {
                 if (pmxcfsFacts.hasJoinJournal()) {
                     findingBuilder.explains(AffectedComponent.node(node.id()));
                 }
-                findingBuilder.suggestFix(
-                        "Run the doctor again when the change has finished.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands().quorate("doctor"));
+                findingBuilder.suggestFix("Run the doctor again when the change has finished.", FixSteps.DOCTOR);
                 return;
             }
         }

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.join;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -7,12 +9,12 @@ import org.quorate.diagnosis.fact.IdentityFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 
 /** Reports two machines that have the identity of one. */
 public final class ClonedNodeCheck extends HealthCheck {
@@ -71,9 +73,11 @@ public final class ClonedNodeCheck extends HealthCheck {
             finding.suggestFix(
                     "Keep it from acting as " + original.name() + ". Then give it the host name " + node.name()
                             + " and restart it.",
-                    new CommandRisk(
-                            "that machine's part in the cluster; with active HA services, its watchdog resets it"),
-                    exam.commands().on(node.id(), "systemctl stop corosync"));
+                    Systemctl.STOP
+                            .of(SystemdUnitFacts.ENGINE)
+                            .on(node.id())
+                            .losing(
+                                    "that machine's part in the cluster; with active HA services, its watchdog resets it"));
         } else if (node.id() > original.id()
                 && !machineId(node).isEmpty()
                 && machineId(node).equals(machineId(original))
@@ -84,12 +88,11 @@ public final class ClonedNodeCheck extends HealthCheck {
                     .because("/etc/machine-id is equal, so their bridges and bonds can get the same MAC address")
                     .suggestFix(
                             "Give the clone a new id. It takes effect at its next boot.",
-                            new CommandRisk(
-                                    "at the next boot, the MAC addresses and DHCP leases that were derived from the old id"),
-                            exam.commands()
-                                    .on(
-                                            node.id(),
-                                            "systemd-id128 new >/etc/machine-id.new && mv -b /etc/machine-id.new /etc/machine-id"));
+                            change(
+                                            "systemd-id128 new >/etc/machine-id.new && mv -b /etc/machine-id.new /etc/machine-id")
+                                    .on(node.id())
+                                    .losing(
+                                            "at the next boot, the MAC addresses and DHCP leases that were derived from the old id"));
         }
     }
 

@@ -1,12 +1,14 @@
 package org.quorate.diagnosis.check.join;
 
+import static org.quorate.diagnosis.finding.FixEffect.General.NEEDS_QUORUM;
+
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -51,8 +53,11 @@ public final class ReinstalledNodeCheck extends HealthCheck {
                     .suggestFix(
                             "To bring it back, run 'pvecm replace --invite -' there with the token that this command prints."
                                     + " If it has left for good, remove it from the node list instead.",
-                            new CommandRisk("nothing, if the token stays secret; it admits one machine for 30 minutes"),
-                            own.isTreeWritable() ? "quorate pvecm invite" : "");
+                            FixTool.QUORATE
+                                    .change("quorate pvecm invite", NEEDS_QUORUM)
+                                    .onlyIf(own.isTreeWritable())
+                                    .losing(
+                                            "nothing, if the token stays secret; it admits one machine for 30 minutes"));
         }
     }
 }

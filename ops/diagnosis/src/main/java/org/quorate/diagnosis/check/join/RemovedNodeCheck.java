@@ -11,13 +11,15 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
-import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.FixEffect;
+import org.quorate.diagnosis.finding.FixSteps;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 
 /** Reports a machine that the cluster has removed, but that still takes itself for a member. */
 public final class RemovedNodeCheck extends HealthCheck {
@@ -124,23 +126,25 @@ public final class RemovedNodeCheck extends HealthCheck {
         PmxcfsFacts tree = node.facts().tree();
         if (exam.cluster().localDirOption() != null) {
             finding.suggestFix(
-                    "Stop that node.", CommandRisk.NOTHING, exam.commands().quorate("stop " + node.id()));
+                    "Stop that node.",
+                    Systemctl.STOP.of(SystemdUnitFacts.ENGINE).on(node.id()));
         } else if (tree == null) {
             finding.suggestFix(
                     "Keep corosync off on that machine, or add the node to the node list of all members again.",
-                    CommandRisk.NOTHING,
-                    exam.commands().on(node.id(), "systemctl disable --now corosync"));
+                    Systemctl.DISABLE_NOW.of(SystemdUnitFacts.ENGINE).on(node.id()));
         } else {
             finding.suggestFix(
                     "Make it a standalone machine. 'pvecm add' there can then join it again.",
-                    new CommandRisk(
-                            "that machine's copy of the cluster's keys, HA settings and other nodes' files; its own guests stay,"
-                                    + " and must not use storage that the cluster uses"),
-                    exam.commands()
-                            .on(
-                                    node.id(),
-                                    (tree.isAnswering() ? "" : FixCommandBuilder.restartPmxcfs() + " && ")
-                                            + "quorate pvecm leave --yes"));
+                    FixSteps.RESTART_PMXCFS
+                            .onlyIf(!tree.isAnswering())
+                            .then(FixTool.QUORATE.change(
+                                    "quorate pvecm leave --yes",
+                                    new FixEffect.Stops(SystemdUnitFacts.ENGINE),
+                                    new FixEffect.Stops(SystemdUnitFacts.FILES)))
+                            .on(node.id())
+                            .losing(
+                                    "that machine's copy of the cluster's keys, HA settings and other nodes' files; its own guests stay,"
+                                            + " and must not use storage that the cluster uses"));
         }
     }
 }

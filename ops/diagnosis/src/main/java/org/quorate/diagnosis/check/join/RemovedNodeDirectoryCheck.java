@@ -1,11 +1,15 @@
 package org.quorate.diagnosis.check.join;
 
+import static org.quorate.diagnosis.finding.FixEffect.General.DISTURBS_CLUSTER;
+import static org.quorate.diagnosis.finding.FixEffect.General.NEEDS_QUORUM;
+import static org.quorate.diagnosis.finding.FixSteps.change;
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -46,14 +50,14 @@ public final class RemovedNodeDirectoryCheck extends HealthCheck {
                     findingBuilder.suggestFix(
                             "Move the guests' configuration files to the directory of a member,"
                                     + " then remove the old directory. This command lists the files.",
-                            CommandRisk.ONLY_READS,
-                            "find " + directory + " -name '*.conf'");
+                            read("find " + directory + " -name '*.conf'"));
                 } else {
                     findingBuilder.suggestFix(
                             "Remove the directory. This command first saves a copy in /root.",
-                            new CommandRisk("nothing; the directory can be unpacked from the copy"),
-                            "tar -czPf " + TextFormatting.quoted("/root/node-" + name + ".tar.gz") + ' ' + directory,
-                            "rm -r " + directory);
+                            change("tar -czPf " + TextFormatting.quoted("/root/node-" + name + ".tar.gz") + ' '
+                                            + directory)
+                                    .then(change("rm -r " + directory, DISTURBS_CLUSTER, NEEDS_QUORUM))
+                                    .noting("the directory can be unpacked from the copy"));
                 }
             }
         });

@@ -6,10 +6,10 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.RollingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Severity;
@@ -41,10 +41,7 @@ public final class RollingInProgressCheck extends HealthCheck {
                                     explainDowntime(note, exam.cluster(), node.id());
                                 }
                             });
-                    note.suggestFix(
-                            "Wait until it has finished.",
-                            CommandRisk.ONLY_READS,
-                            exam.commands().quorate("rolling status"));
+                    note.suggestFix("Wait until it has finished.", FixTool.CLUSTER.read("quorate rolling status"));
                 });
     }
 

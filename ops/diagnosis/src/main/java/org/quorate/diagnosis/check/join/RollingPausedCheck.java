@@ -1,9 +1,9 @@
 package org.quorate.diagnosis.check.join;
 
 import org.quorate.diagnosis.fact.RollingFacts;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -29,7 +29,6 @@ public final class RollingPausedCheck extends HealthCheck {
                         .because(rolling.reason().lines().toList())
                         .suggestFix(
                                 "Fix the cause, and then resume or abort the operation. The command shows the details.",
-                                CommandRisk.ONLY_READS,
-                                exam.commands().quorate("rolling status")));
+                                FixTool.CLUSTER.read("quorate rolling status")));
     }
 }

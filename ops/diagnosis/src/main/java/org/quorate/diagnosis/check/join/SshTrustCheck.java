@@ -1,13 +1,15 @@
 package org.quorate.diagnosis.check.join;
 
+import static org.quorate.diagnosis.finding.FixEffect.General.NEEDS_QUORUM;
+
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TrustFacts;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Severity;
@@ -60,8 +62,9 @@ public final class SshTrustCheck extends HealthCheck {
             } else if (node.id() == exam.cluster().own().id()) {
                 finding.suggestFix(
                         "Share this node's keys again.",
-                        new CommandRisk("nothing; root's keys on this node become valid on all nodes"),
-                        "pvecm updatecerts");
+                        FixTool.PROXMOX
+                                .change("pvecm updatecerts", NEEDS_QUORUM)
+                                .noting("root's keys on this node become valid on all nodes"));
             } else {
                 finding.suggestFix("Log in on " + node.name()
                         + ", where ssh from here may be refused, and run 'pvecm updatecerts'."

@@ -4,14 +4,15 @@ import java.util.HashSet;
 import java.util.Set;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 
 /** Reports a join that was interrupted and has been neither finished nor rolled back. */
 public final class UnfinishedJoinCheck extends HealthCheck {
@@ -39,9 +40,11 @@ public final class UnfinishedJoinCheck extends HealthCheck {
                         .explains(AffectedComponent.node(node.id()))
                         .suggestFix(
                                 "Restart quorate-api, which finishes the join or rolls it back.",
-                                new CommandRisk(
-                                        "the join, if it is rolled back; the node then has its old /etc/pve again"),
-                                exam.commands().on(node.id(), "systemctl restart quorate-api"));
+                                Systemctl.RESTART
+                                        .of(SystemdUnitFacts.API)
+                                        .on(node.id())
+                                        .losing(
+                                                "the join, if it is rolled back; the node then has its old /etc/pve again"));
             } else if (!pmxcfsFacts.joining().isEmpty() && told.add(pmxcfsFacts.joining())) {
                 FindingBuilder findingBuilder = exam.report(
                                 Severity.WARNING, 0, "the join of " + pmxcfsFacts.joining() + " was interrupted")
@@ -57,9 +60,7 @@ public final class UnfinishedJoinCheck extends HealthCheck {
                             .removeNode(own.joining())
                             .ifPresentOrElse(
                                     command -> findingBuilder.suggestFix(
-                                            "Remove the node from the node list, then join it again.",
-                                            exam.commands().riskOfRemoveNode(own.joining()),
-                                            command),
+                                            "Remove the node from the node list, then join it again.", command),
                                     () -> findingBuilder.suggestFix(
                                             "Run the doctor on a member that has quorum, while all other members are online."));
                 } else {

@@ -1,12 +1,14 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.InterfaceFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -65,15 +67,15 @@ public final class AddressMissingCheck extends HealthCheck {
                     finding.suggestFix(
                             "Assign the address to the interface that the other nodes use,"
                                     + " and add it to the persistent network configuration.",
-                            new CommandRisk("connections to another machine, if one has taken this address"),
-                            exam.commands().on(node.id(), command));
+                            change(command)
+                                    .on(node.id())
+                                    .losing("connections to another machine, if one has taken this address"));
                     return;
                 }
             }
         }
         finding.suggestFix(
                 "Assign the address to the interface in that network. This command lists the interfaces.",
-                CommandRisk.ONLY_READS,
-                exam.commands().on(node.id(), "ip -brief address"));
+                read("ip -brief address").on(node.id()));
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,7 +10,6 @@ import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.NetworkFacts.Flow;
 import org.quorate.diagnosis.fact.SuspectFirewallRule;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -43,12 +44,11 @@ public final class AddressTranslationCheck extends HealthCheck {
                             .distinct()
                             .toList())
                     .suggestFix(
-                            "Exclude the cluster's addresses from the NAT rule. Until the next boot, this command exempts the link from connection tracking and NAT; it needs the package nftables.",
-                            new CommandRisk(
-                                    "nothing; it applies only to this link's packets, which a firewall must then accept by their port"),
-                            // The rule also applies to the paths that are not down yet.
-                            exam.commands()
-                                    .on(path.from().id(), exemption(LinkPath.of(exam, path.from(), path.link()))));
+                            "Exclude the cluster's addresses from the NAT rule. Until the next boot, this command exempts the link from connection tracking and NAT; it needs the package nftables.", // The rule also applies to the paths that are not down yet.
+                            change(exemption(LinkPath.of(exam, path.from(), path.link())))
+                                    .on(path.from().id())
+                                    .noting(
+                                            "it applies only to this link's packets, which a firewall must then accept by their port"));
         }
         List<LinkFault.FaultyPath> between = new ArrayList<>();
         for (LinkPath path : LinkPath.all(exam)) {

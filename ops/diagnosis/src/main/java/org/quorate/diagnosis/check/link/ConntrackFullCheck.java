@@ -1,9 +1,10 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.NetworkFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -44,12 +45,10 @@ public final class ConntrackFullCheck extends HealthCheck {
                 } else {
                     finding.suggestFix(
                             "Enlarge the table, also in /etc/sysctl.d, and find out what opens so many connections.",
-                            new CommandRisk("about 300 bytes of memory for each further connection"),
-                            exam.commands()
-                                    .on(
-                                            node.id(),
-                                            "sysctl -w net.netfilter.nf_conntrack_max="
-                                                    + Math.clamp(2 * size, LEAST_ADVISED, MOST_ADVISED)));
+                            change("sysctl -w net.netfilter.nf_conntrack_max="
+                                            + Math.clamp(2 * size, LEAST_ADVISED, MOST_ADVISED))
+                                    .on(node.id())
+                                    .losing("about 300 bytes of memory for each further connection"));
                 }
             }
         }

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +16,6 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -146,7 +147,6 @@ public final class CrossedCablesCheck extends HealthCheck {
         finding.suggestFix(
                 "Correct the cables, or the VLANs of their switch ports. If neither was touched, the interfaces may have swapped names:"
                         + " this command shows their MAC addresses.",
-                CommandRisk.ONLY_READS,
-                exam.commands().on(node, "ip -brief link"));
+                read("ip -brief link").on(node));
     }
 }

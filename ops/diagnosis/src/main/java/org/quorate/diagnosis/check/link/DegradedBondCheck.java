@@ -1,11 +1,12 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.NetworkFacts;
 import org.quorate.diagnosis.fact.NetworkFacts.Device;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -41,11 +42,8 @@ public final class DegradedBondCheck extends HealthCheck {
                                     + " ports still carry the cluster's traffic")
                             .suggestFix(
                                     "Check the cable and the switch port. This command shows the state of the ports.",
-                                    CommandRisk.ONLY_READS,
-                                    exam.commands()
-                                            .on(
-                                                    node.id(),
-                                                    "ip -d link show master " + TextFormatting.quoted(bond.name())));
+                                    read("ip -d link show master " + TextFormatting.quoted(bond.name()))
+                                            .on(node.id()));
                 }
             }
         }

@@ -1,5 +1,8 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +14,10 @@ import org.quorate.diagnosis.fact.NetworkFacts.Route;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.LinkCause;
 import org.quorate.diagnosis.finding.LinkPath;
@@ -150,19 +153,16 @@ public final class DuplicateAddressCheck extends HealthCheck {
                 .explains(AffectedComponent.link(path.to(), path.link()));
         finding.suggestFix(
                 "Remove the address there, also from the persistent network configuration.",
-                new CommandRisk("the connections that use this address on "
-                        + path.from().name()),
-                path.from().facts().adapters().stream()
-                        .filter(each -> each.addresses().containsKey(address))
-                        .map(each -> exam.commands()
-                                .on(
-                                        path.from().id(),
-                                        "ip address del "
+                FixSteps.all(path.from().facts().adapters().stream()
+                                .filter(each -> each.addresses().containsKey(address))
+                                .map(each -> change("ip address del "
                                                 + LinkCause.address(address
                                                         + '/'
                                                         + each.addresses().get(address)) + " dev "
-                                                + TextFormatting.quoted(each.name())))
-                        .toArray(String[]::new));
+                                                + TextFormatting.quoted(each.name()))
+                                        .on(path.from().id())))
+                        .losing("the connections that use this address on "
+                                + path.from().name()));
     }
 
     private static String describe(DoctorCheckContext exam, List<String> macs) {
@@ -177,11 +177,8 @@ public final class DuplicateAddressCheck extends HealthCheck {
         finding.suggestFix(
                 "Give that machine another address, or disconnect it. The switch knows its port."
                         + " This command shows whether it is a guest of this cluster, or behind a bridge of the node.",
-                CommandRisk.ONLY_READS,
-                exam.commands()
-                        .on(
-                                node,
-                                "{ grep -ris " + LinkCause.address(mac) + " /etc/pve/nodes; bridge fdb show | grep "
-                                        + LinkCause.address(mac) + "; true; }"));
+                read("{ grep -ris " + LinkCause.address(mac) + " /etc/pve/nodes; bridge fdb show | grep "
+                                + LinkCause.address(mac) + "; true; }")
+                        .on(node));
     }
 }

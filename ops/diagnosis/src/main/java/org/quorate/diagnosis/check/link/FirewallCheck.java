@@ -1,5 +1,8 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -11,11 +14,11 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SuspectFirewallRule;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.FixStep;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.LinkCause;
 import org.quorate.diagnosis.finding.LinkPath;
@@ -89,10 +92,10 @@ public final class FirewallCheck extends HealthCheck {
         if (rules.getFirst().family().equals("arp")) {
             findingBuilder.suggestFix(
                     "Allow ARP between the nodes. This command shows the rules.",
-                    CommandRisk.ONLY_READS,
-                    exam.commands().on(node.id(), "nft --handle list ruleset arp"));
+                    read("nft --handle list ruleset arp").on(node.id()));
             return;
         }
+        FixStep pass = change(pass(node.facts(), rules.getFirst())).on(node.id());
         boolean isOurs = rules.getFirst().table().equals("quorate")
                 || rules.getFirst().chain().equals("QUORATE");
         findingBuilder.suggestFix(
@@ -101,11 +104,9 @@ public final class FirewallCheck extends HealthCheck {
                         + (isOurs
                                 ? "with 'quorate firewall --apply' on that node."
                                 : "in the firewall's configuration."),
-                new CommandRisk(
-                        isRandom(rules.getFirst())
-                                ? "that rule"
-                                : "nothing; only the other nodes' packets on the cluster's ports are let through"),
-                exam.commands().on(node.id(), pass(node.facts(), rules.getFirst())));
+                isRandom(rules.getFirst())
+                        ? pass.losing("that rule")
+                        : pass.noting("only the other nodes' packets on the cluster's ports are let through"));
     }
 
     private static LinkPath path(DoctorCheckContext exam, RespondingNode node, SuspectFirewallRule rule) {

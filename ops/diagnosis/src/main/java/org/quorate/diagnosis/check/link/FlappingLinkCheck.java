@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.LinkFault;
 import org.quorate.diagnosis.finding.Severity;
@@ -62,8 +62,7 @@ public final class FlappingLinkCheck extends HealthCheck {
                     .because(linkFault.evidence())
                     .suggestFix(
                             "Check the cable, and check which jobs run at those times.",
-                            CommandRisk.ONLY_READS,
-                            exam.commands().quorate("history --since 7d"));
+                            FixSteps.history(" --since 7d"));
         });
     }
 

@@ -3,7 +3,6 @@ package org.quorate.diagnosis.check.link;
 import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -32,7 +31,6 @@ public final class HighJitterCheck extends HealthCheck {
                         .report(exam, "has high jitter")
                         .suggestFix(
                                 "Find out what else uses that network. This command shows the interface's counters.",
-                                CommandRisk.ONLY_READS,
                                 linkFault.statisticsCommand(exam)));
     }
 

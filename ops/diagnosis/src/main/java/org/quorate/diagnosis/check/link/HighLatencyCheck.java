@@ -6,9 +6,9 @@ import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.LinkFault;
 
@@ -39,15 +39,13 @@ public final class HighLatencyCheck extends HealthCheck {
                         .suggestFix(
                                 "Keep storage and backup traffic off the cluster network."
                                         + " If the latency is unavoidable, use the timeouts that this command recommends.",
-                                CommandRisk.ONLY_READS,
-                                exam.commands().quorate("config advise")));
+                                FixTool.CLUSTER.read("quorate config advise")));
         LinkFault.infer(exam, Part.LATENCY, tooSlowForPings(exam), linkFault -> {
             linkFault
                     .report(exam, "has very high latency, as if other traffic saturates it")
                     .suggestFix(
                             "Find the traffic that fills this link or its switch port, such as a backup or a migration, and move or limit it."
                                     + " Run this command twice to see the interface's rate.",
-                            CommandRisk.ONLY_READS,
                             linkFault.statisticsCommand(exam));
         });
     }

@@ -1,5 +1,8 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -8,7 +11,6 @@ import org.quorate.diagnosis.fact.NetworkFacts;
 import org.quorate.diagnosis.fact.NetworkFacts.Device;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -78,8 +80,7 @@ public final class InterfaceDownCheck extends HealthCheck {
                     .suggestFix(
                             "Compare the ports in /etc/network/interfaces with the interfaces that this command lists."
                                     + " A new kernel or new hardware can change their names.",
-                            CommandRisk.ONLY_READS,
-                            exam.commands().on(node.id(), "ip -brief link"));
+                            read("ip -brief link").on(node.id()));
         } else if (!adapter.up() || !adapter.carrier()) {
             report(exam, node, link, adapter.name(), adapter.up(), "", "the interface" + address);
         } else {
@@ -134,18 +135,15 @@ public final class InterfaceDownCheck extends HealthCheck {
         if (!isUp) {
             finding.suggestFix(
                     "Bring the interface up.",
-                    CommandRisk.NOTHING,
-                    exam.commands().on(node.id(), "ip link set dev " + name + " up"));
+                    change("ip link set dev " + name + " up").on(node.id()));
         } else if (portState.isEmpty()) {
             finding.suggestFix(
                     "Check the cable and the switch port.",
-                    CommandRisk.ONLY_READS,
-                    exam.commands().on(node.id(), "ip -s link show dev " + name));
+                    read("ip -s link show dev " + name).on(node.id()));
         } else {
             finding.suggestFix(
                     "The bridge forwards nothing through this port. Look for a loop that makes the spanning tree block it.",
-                    CommandRisk.ONLY_READS,
-                    exam.commands().on(node.id(), "bridge -d link show dev " + name));
+                    read("bridge -d link show dev " + name).on(node.id()));
         }
     }
 }

@@ -1,5 +1,8 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -8,7 +11,6 @@ import org.quorate.diagnosis.fact.NetworkFacts.Device;
 import org.quorate.diagnosis.fact.NetworkFacts.Route;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
@@ -54,8 +56,7 @@ public final class KernelDropCheck extends HealthCheck {
                 .fixNeeds(Part.CONF_SYNTAX.of(path.from().id()))
                 .suggestFix(
                         "Restart corosync, so that it opens its sockets again.",
-                        exam.commands().riskOfRestart(path.from()),
-                        exam.commands().engine("restart", path.from()));
+                        exam.commands().restartCorosync(path.from()));
     }
 
     private static Optional<Device> tcFilter(LinkPath path) {
@@ -95,12 +96,9 @@ public final class KernelDropCheck extends HealthCheck {
                                 : "no packet for " + path.destination() + " leaves")
                 .suggestFix(
                         "Remove the filter, or exempt the cluster's traffic from it. This command shows it.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands()
-                                .on(
-                                        path.from().id(),
-                                        "tc -s filter show dev " + TextFormatting.quoted(device.name())
-                                                + (isIngress ? " ingress" : " egress")));
+                        read("tc -s filter show dev " + TextFormatting.quoted(device.name())
+                                        + (isIngress ? " ingress" : " egress"))
+                                .on(path.from().id()));
     }
 
     /** Returns the interface on which the packets arrive, if it refuses them because the route back uses another. */
@@ -130,11 +128,9 @@ public final class KernelDropCheck extends HealthCheck {
                         + path.route().orElseThrow().text())
                 .suggestFix(
                         "Make both directions use the same interfaces. Until then, this command makes the filter loose.",
-                        new CommandRisk("some protection against forged source addresses on that interface"),
-                        exam.commands()
-                                .on(
-                                        path.from().id(),
-                                        "sysctl -w net/ipv4/conf/" + FixCommandBuilder.name(device) + "/rp_filter=2"));
+                        change("sysctl -w net/ipv4/conf/" + FixCommandBuilder.name(device) + "/rp_filter=2")
+                                .on(path.from().id())
+                                .losing("some protection against forged source addresses on that interface"));
     }
 
     private static Optional<BoundSocket> socket(LinkPath path) {

@@ -7,10 +7,10 @@ import org.quorate.diagnosis.fact.LinkFacts;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.LinkFault;
 import org.quorate.diagnosis.finding.LinkPath;
@@ -34,9 +34,7 @@ public final class LinkDownCheck extends HealthCheck {
             FindingBuilder findingBuilder = linkFault.report(exam, "is down");
             if (exam.cluster().localDirOption() != null) {
                 findingBuilder.suggestFix(
-                        "If the partition is simulated, heal it.",
-                        CommandRisk.NOTHING,
-                        exam.commands().quorate("heal"));
+                        "If the partition is simulated, heal it.", FixTool.CLUSTER.change("quorate heal"));
             } else {
                 advise(exam, linkFault, findingBuilder);
             }
@@ -64,7 +62,6 @@ public final class LinkDownCheck extends HealthCheck {
                                 ? "Ping works, so allow UDP port " + port
                                         + " on both nodes and in the firewalls between them."
                                 : "Check the cables, switches and VLANs between the nodes.",
-                        CommandRisk.ONLY_READS,
                         fault.statisticsCommand(exam));
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +12,6 @@ import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -114,22 +115,18 @@ public final class LostPacketsCheck extends HealthCheck {
             case NOT_SENT ->
                 finding.suggestFix(
                         "The route and the firewall let them pass. Look for an IPsec policy, or for an IP filter of the service.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands().on(node, "ip xfrm policy && systemctl show corosync -p IPAddressDeny"));
+                        read("ip xfrm policy && systemctl show corosync -p IPAddressDeny")
+                                .on(node));
             case BELOW_INTERFACE ->
                 finding.suggestFix(
                         "Check that the switch port tags this network as the node expects, that the bridge allows the VLAN, and that a bond has the same mode as the switch.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands()
-                                .on(
-                                        node,
-                                        "ip -d link show dev " + TextFormatting.quoted(path.adapter())
-                                                + " && bridge vlan show"));
+                        read("ip -d link show dev " + TextFormatting.quoted(path.adapter()) + " && bridge vlan show")
+                                .on(node));
             default ->
                 finding.suggestFix(
                         "No firewall rule drops them. Compare the authkey and corosync.conf of the nodes, and look for an IPsec policy, or for an IP filter of the service.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands().on(node, "ip xfrm policy && systemctl show corosync -p IPAddressDeny"));
+                        read("ip xfrm policy && systemctl show corosync -p IPAddressDeny")
+                                .on(node));
         }
     }
 

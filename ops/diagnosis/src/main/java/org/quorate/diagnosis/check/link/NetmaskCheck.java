@@ -1,11 +1,13 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import java.util.Optional;
 import org.quorate.base.Subnet;
 import org.quorate.diagnosis.fact.NetworkFacts.Route;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -52,13 +54,11 @@ public final class NetmaskCheck extends HealthCheck {
             if (isNarrow) {
                 finding.suggestFix(
                         "Correct the prefix length in the persistent network configuration. Until then, this command adds direct routes.",
-                        CommandRisk.NOTHING,
-                        exam.commands().on(path.from().id(), RouteCheck.directRoutes(paths)));
+                        change(RouteCheck.directRoutes(paths)).on(path.from().id()));
             } else {
                 finding.suggestFix(
                         "Correct the prefix length in the persistent network configuration, and reload it.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands().on(path.from().id(), "ip address show" + device));
+                        read("ip address show" + device).on(path.from().id()));
             }
         }
     }

@@ -1,12 +1,14 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.LinkFault;
 import org.quorate.diagnosis.finding.LinkPath;
@@ -45,16 +47,14 @@ public final class OneWayLinkCheck extends HealthCheck {
             } else if (path.route().isEmpty()) {
                 finding.suggestFix(
                         "Check the route, the firewalls between the nodes, and the firewall on the node that receives nothing.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands()
-                                .on(path.from().id(), "ip route get to " + TextFormatting.quoted(path.destination())));
+                        read("ip route get to " + TextFormatting.quoted(path.destination()))
+                                .on(path.from().id()));
             } else {
                 finding.because(LinkDownCheck.ownSide(path))
                         .suggestFix(
                                 "No cause was found on " + path.from().name()
                                         + ". Run the doctor on the node that receives nothing.",
-                                CommandRisk.ONLY_READS,
-                                exam.commands().on(path.to(), "quorate doctor --local"));
+                                FixSteps.doctor(" --local").on(path.to()));
             }
         });
     }

@@ -2,7 +2,6 @@ package org.quorate.diagnosis.check.link;
 
 import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -32,7 +31,6 @@ public final class PacketLossCheck extends HealthCheck {
                         .because(linkFault.errorCounters(exam))
                         .suggestFix(
                                 "Look for a bad cable or an overloaded port. This command shows the interface's error counters.",
-                                CommandRisk.ONLY_READS,
                                 linkFault.statisticsCommand(exam)));
     }
 

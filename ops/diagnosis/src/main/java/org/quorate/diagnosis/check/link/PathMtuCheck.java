@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.NetworkFacts.Device;
@@ -7,10 +9,11 @@ import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixStep;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.LinkFault;
 import org.quorate.diagnosis.finding.LinkPath;
@@ -26,8 +29,8 @@ public final class PathMtuCheck extends HealthCheck {
     private static final int LEAST_MTU = 1280;
 
     private static final int MOST_MTU = 9216;
-    private static final CommandRisk CHANGES_MTU = new CommandRisk(
-            "the link for a few seconds, and large packets of other traffic on that interface, such as storage");
+    private static final String CHANGES_MTU =
+            "the link for a few seconds, and large packets of other traffic on that interface, such as storage";
 
     public PathMtuCheck() {
         super("QR-LINK-004", DoctorCheckStage.NETWORK, "A link's path MTU is smaller than its interface MTU", """
@@ -72,24 +75,22 @@ public final class PathMtuCheck extends HealthCheck {
             findingBuilder.suggestFix(
                     "Raise the MTU of the switch between the nodes."
                             + " Or lower the MTU on all nodes, also in their persistent network configuration.",
-                    CHANGES_MTU,
-                    exam.nodes().stream()
-                            .filter(_ -> isSensible(passing)
-                                    && exam.nodes().size()
-                                            == exam.cluster().answers().size())
-                            .flatMap(node -> setMtu(exam, node, linkFault.link(), Integer.toString(passing)))
-                            .toArray(String[]::new));
+                    FixSteps.all(exam.nodes().stream()
+                                    .filter(_ -> isSensible(passing)
+                                            && exam.nodes().size()
+                                                    == exam.cluster().answers().size())
+                                    .flatMap(node -> setMtu(node, linkFault.link(), Integer.toString(passing))))
+                            .losing(CHANGES_MTU));
         } else {
             odd.forEach(each -> findingBuilder.because(each.node().name() + " has an MTU of " + each.value()
                     + " on this link, but " + each.model().name() + " has " + each.modelValue()));
             findingBuilder.suggestFix(
                     "Set the same MTU on all nodes, also in their persistent network configuration.",
-                    CHANGES_MTU,
-                    odd.stream()
-                            .filter(each -> each.doubts(exam.cluster()).isEmpty())
-                            .filter(each -> isSensible(Integer.parseInt(each.modelValue())))
-                            .flatMap(each -> setMtu(exam, each.node(), linkFault.link(), each.modelValue()))
-                            .toArray(String[]::new));
+                    FixSteps.all(odd.stream()
+                                    .filter(each -> each.doubts(exam.cluster()).isEmpty())
+                                    .filter(each -> isSensible(Integer.parseInt(each.modelValue())))
+                                    .flatMap(each -> setMtu(each.node(), linkFault.link(), each.modelValue())))
+                            .losing(CHANGES_MTU));
         }
     }
 
@@ -119,11 +120,9 @@ public final class PathMtuCheck extends HealthCheck {
                                 + " drops large packets")
                 .suggestFix(
                         "Give both the same MTU, also in the persistent network configuration.",
-                        CHANGES_MTU,
-                        exam.commands()
-                                .on(
-                                        fault.node(),
-                                        "ip link set dev " + TextFormatting.quoted(port.name()) + " mtu " + top.mtu()));
+                        change("ip link set dev " + TextFormatting.quoted(port.name()) + " mtu " + top.mtu())
+                                .on(fault.node())
+                                .losing(CHANGES_MTU));
         return true;
     }
 
@@ -137,12 +136,12 @@ public final class PathMtuCheck extends HealthCheck {
                 && pingResult.passingMtu() < pingResult.claimedMtu();
     }
 
-    private static Stream<String> setMtu(DoctorCheckContext exam, RespondingNode node, int link, String mtu) {
+    private static Stream<FixStep> setMtu(RespondingNode node, int link, String mtu) {
         return node
                 .facts()
                 .adapter(link)
-                .map(each -> exam.commands()
-                        .on(node.id(), "ip link set dev " + TextFormatting.quoted(each.name()) + " mtu " + mtu))
+                .map(each -> change("ip link set dev " + TextFormatting.quoted(each.name()) + " mtu " + mtu)
+                        .on(node.id()))
                 .stream();
     }
 }

@@ -1,11 +1,12 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import org.quorate.diagnosis.fact.NetworkFacts;
 import org.quorate.diagnosis.fact.NetworkFacts.BoundSocket;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -56,12 +57,9 @@ public final class PortInUseCheck extends HealthCheck {
                 .because("its socket is bound to " + socket.address())
                 .suggestFix(
                         "Stop that process or move it to another port, and then restart corosync. This command shows what it is.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands()
-                                .on(
-                                        node.id(),
-                                        socket.pid() == 0
-                                                ? "ss -uanep sport = :" + socket.port()
-                                                : "ps -o pid,unit,args -p " + socket.pid()));
+                        read(socket.pid() == 0
+                                        ? "ss -uanep sport = :" + socket.port()
+                                        : "ps -o pid,unit,args -p " + socket.pid())
+                                .on(node.id()));
     }
 }

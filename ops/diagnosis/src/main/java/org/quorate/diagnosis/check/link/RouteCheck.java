@@ -1,5 +1,8 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -8,7 +11,6 @@ import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.NetworkFacts.Device;
 import org.quorate.diagnosis.fact.NetworkFacts.Route;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -19,8 +21,7 @@ import org.quorate.diagnosis.finding.LinkPath;
 
 /** Reports a route that discards a link's packets, or leads them away from the link's network. */
 public final class RouteCheck extends HealthCheck {
-    private static final CommandRisk REROUTES =
-            new CommandRisk("connections to these nodes' addresses that depend on the present route");
+    private static final String REROUTES = "connections to these nodes' addresses that depend on the present route";
 
     private enum Fault {
         DISCARDED,
@@ -154,38 +155,32 @@ public final class RouteCheck extends HealthCheck {
         } else if (priority.matches("\\d{1,9}") && Long.parseLong(priority) > 1) {
             finding.suggestFix(
                     lasting + " Until then, this command makes the main table apply to these nodes.",
-                    REROUTES,
-                    exam.commands()
-                            .on(
-                                    node,
-                                    forEach(
-                                            paths,
-                                            each -> "ip " + (each.destination().contains(":") ? "-6 " : "")
-                                                    + "rule add to " + LinkCause.address(each.destination())
-                                                    + " lookup main priority " + (Long.parseLong(priority) - 1))));
+                    change(forEach(
+                                    paths,
+                                    each -> "ip " + (each.destination().contains(":") ? "-6 " : "")
+                                            + "rule add to " + LinkCause.address(each.destination())
+                                            + " lookup main priority " + (Long.parseLong(priority) - 1)))
+                            .on(node)
+                            .losing(REROUTES));
         } else if (fault == Fault.DISCARDED && paths.stream().allMatch(RouteCheck::hasHostRoute)) {
             finding.suggestFix(
                     "Delete the route, and find out what has added it.",
-                    new CommandRisk("the block on that address, if it was meant"),
-                    exam.commands()
-                            .on(
-                                    node,
-                                    forEach(
-                                            paths,
-                                            each -> "ip route del "
-                                                    + FixCommandBuilder.name(each.route()
-                                                            .orElseThrow()
-                                                            .type()) + ' ' + LinkCause.address(each.destination()))));
+                    change(forEach(
+                                    paths,
+                                    each -> "ip route del "
+                                            + FixCommandBuilder.name(
+                                                    each.route().orElseThrow().type()) + ' '
+                                            + LinkCause.address(each.destination())))
+                            .on(node)
+                            .losing("the block on that address, if it was meant"));
         } else if (route.table().isEmpty() && paths.stream().allMatch(LinkPath::isOnLink)) {
             finding.suggestFix(
                     lasting + " Until then, this command adds direct routes.",
-                    REROUTES,
-                    exam.commands().on(node, directRoutes(paths)));
+                    change(directRoutes(paths)).on(node).losing(REROUTES));
         } else {
             finding.suggestFix(
                     lasting + " This command shows all routes.",
-                    CommandRisk.ONLY_READS,
-                    exam.commands().on(node, "ip route show table all"));
+                    read("ip route show table all").on(node));
         }
     }
 

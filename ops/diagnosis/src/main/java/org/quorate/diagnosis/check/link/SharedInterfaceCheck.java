@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.quorate.diagnosis.fact.InterfaceFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -41,8 +41,7 @@ public final class SharedInterfaceCheck extends HealthCheck {
                                 .toList())
                         .suggestFix(
                                 "Add a link on dedicated interfaces with 'quorate pvecm address add'. This command shows its usage.",
-                                CommandRisk.ONLY_READS,
-                                "quorate pvecm help address add");
+                                FixTool.QUORATE.read("quorate pvecm help address add"));
             }
         }
     }

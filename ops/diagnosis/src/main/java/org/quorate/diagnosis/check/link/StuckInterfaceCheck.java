@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import java.util.Optional;
 import org.quorate.diagnosis.fact.InterfaceFacts;
@@ -7,7 +9,6 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -43,8 +44,8 @@ public final class StuckInterfaceCheck extends HealthCheck {
             finding.suggestFix(
                     "Look for transmit timeouts in the kernel log, and for pause frames at the switch port."
                             + " Reset or replace a card that hangs. This command shows the queue and its limit.",
-                    CommandRisk.ONLY_READS,
-                    exam.commands().on(path.from().id(), "tc -s qdisc show dev " + TextFormatting.quoted(card.name())));
+                    read("tc -s qdisc show dev " + TextFormatting.quoted(card.name()))
+                            .on(path.from().id()));
         }
     }
 

@@ -1,11 +1,12 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.List;
 import java.util.Optional;
 import org.quorate.diagnosis.fact.InterfaceFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -51,11 +52,9 @@ public final class TrafficShapingCheck extends HealthCheck {
                         .toList())
                 .suggestFix(
                         "Remove the qdisc, or give cluster traffic its own traffic class.",
-                        new CommandRisk("the qdisc's settings, and the limits that it puts on other traffic"),
-                        exam.commands()
-                                .on(
-                                        path.from().id(),
-                                        "tc qdisc del dev " + TextFormatting.quoted(shaped.name()) + " root"));
+                        change("tc qdisc del dev " + TextFormatting.quoted(shaped.name()) + " root")
+                                .on(path.from().id())
+                                .losing("the qdisc's settings, and the limits that it puts on other traffic"));
     }
 
     private static Optional<InterfaceFacts> shaped(LinkPath path) {

@@ -1,9 +1,10 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import org.quorate.diagnosis.fact.InterfaceFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -30,12 +31,9 @@ public final class WirelessLinkCheck extends HealthCheck {
                                 .because("the link's address is on the wireless interface " + interfaceFacts.name())
                                 .suggestFix(
                                         "Use a cable. Until then, turn off power saving on the interface; the command needs the package iw.",
-                                        CommandRisk.NOTHING,
-                                        exam.commands()
-                                                .on(
-                                                        node.id(),
-                                                        "iw dev " + TextFormatting.quoted(interfaceFacts.name())
-                                                                + " set power_save off")));
+                                        change("iw dev " + TextFormatting.quoted(interfaceFacts.name())
+                                                        + " set power_save off")
+                                                .on(node.id())));
             }
         }
     }

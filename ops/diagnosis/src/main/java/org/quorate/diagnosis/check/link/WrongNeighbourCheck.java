@@ -1,12 +1,13 @@
 package org.quorate.diagnosis.check.link;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.List;
 import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.NetworkFacts.Device;
 import org.quorate.diagnosis.fact.NetworkFacts.Route;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -52,17 +53,15 @@ public final class WrongNeighbourCheck extends HealthCheck {
                                 + TextFormatting.all(rightMacs(each))))
                 .suggestFix(
                         "Delete the entry" + (isStatic ? ", also from /etc/ethers or the network configuration." : "."),
-                        new CommandRisk("the entry, which the kernel then learns again"),
-                        exam.commands()
-                                .on(
-                                        path.from().id(),
-                                        paths.stream()
-                                                .map(each -> "ip neigh del " + LinkCause.address(each.destination())
-                                                        + " dev "
-                                                        + TextFormatting.quoted(each.route()
-                                                                .orElseThrow()
-                                                                .device()))
-                                                .collect(Collectors.joining(" && "))));
+                        change(paths.stream()
+                                        .map(each -> "ip neigh del " + LinkCause.address(each.destination())
+                                                + " dev "
+                                                + TextFormatting.quoted(each.route()
+                                                        .orElseThrow()
+                                                        .device()))
+                                        .collect(Collectors.joining(" && ")))
+                                .on(path.from().id())
+                                .losing("the entry, which the kernel then learns again"));
     }
 
     private static boolean isWrong(LinkPath path) {

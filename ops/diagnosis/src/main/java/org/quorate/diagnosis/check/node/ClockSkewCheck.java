@@ -1,9 +1,10 @@
 package org.quorate.diagnosis.check.node;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -42,8 +43,7 @@ public final class ClockSkewCheck extends HealthCheck {
                                 + " at the time of the query")
                         .suggestFix(
                                 "Run an NTP client such as chrony on every node, and check that it reaches its servers. This command shows whether that node's clock is synchronized.",
-                                CommandRisk.ONLY_READS,
-                                exam.commands().on(nodeQueryResult.id(), "timedatectl status"));
+                                read("timedatectl status").on(nodeQueryResult.id()));
             }
         }
     }

@@ -1,14 +1,16 @@
 package org.quorate.diagnosis.check.node;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 
 /** Reports a corosync process that is stopped or frozen. */
 public final class CorosyncPausedCheck extends HealthCheck {
@@ -39,13 +41,10 @@ public final class CorosyncPausedCheck extends HealthCheck {
                             .explains(AffectedComponent.node(node.id()))
                             .suggestFix(
                                     "Resume corosync.",
-                                    CommandRisk.NOTHING,
-                                    exam.commands()
-                                            .on(
-                                                    node.id(),
-                                                    isFrozen
-                                                            ? "systemctl thaw corosync"
-                                                            : "kill -CONT " + engine.pid())));
+                                    (isFrozen
+                                                    ? Systemctl.THAW.of(SystemdUnitFacts.ENGINE)
+                                                    : change("kill -CONT " + engine.pid()))
+                                            .on(node.id())));
         }
     }
 }

@@ -7,7 +7,6 @@ import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -62,9 +61,10 @@ public final class CorosyncUnresponsiveCheck extends HealthCheck {
                 }
                 findingBuilder.suggestFix(
                         "If this persists, restart corosync.",
-                        new CommandRisk(
-                                "the state that would show why it hangs; the node is already out of the cluster"),
-                        exam.commands().engine("restart", node));
+                        exam.commands()
+                                .restartCorosync(node)
+                                .losing(
+                                        "the state that would show why it hangs; the node is already out of the cluster"));
             }
         }
     }

@@ -1,9 +1,10 @@
 package org.quorate.diagnosis.check.node;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.CpuAndMemoryFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -31,11 +32,9 @@ public final class CpuGovernorCheck extends HealthCheck {
                         .because("the governor is powersave, with the driver " + facts.driver())
                         .suggestFix(
                                 "Switch to another governor, and make the setting persist across reboots.",
-                                new CommandRisk("the power that the current governor saves"),
-                                exam.commands()
-                                        .on(
-                                                node.id(),
-                                                "echo performance | tee /sys/devices/system/cpu/cpu*/cpufreq/scaling_governor"));
+                                change("echo performance | tee /sys/devices/system/cpu/cpu*/cpufreq/scaling_governor")
+                                        .on(node.id())
+                                        .losing("the power that the current governor saves"));
             }
         }
     }

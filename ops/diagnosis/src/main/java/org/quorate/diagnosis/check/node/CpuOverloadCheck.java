@@ -1,12 +1,13 @@
 package org.quorate.diagnosis.check.node;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.diagnosis.fact.CpuAndMemoryFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RunQueueFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -37,8 +38,8 @@ public final class CpuOverloadCheck extends HealthCheck {
                         .rankAsRisk()
                         .suggestFix(
                                 "Stop, limit or move the programs that cause the load. This command lists the busiest processes.",
-                                CommandRisk.ONLY_READS,
-                                exam.commands().on(node.id(), "ps -eo pcpu,pid,unit,args --sort=-pcpu | head -n 20"));
+                                read("ps -eo pcpu,pid,unit,args --sort=-pcpu | head -n 20")
+                                        .on(node.id()));
             }
         }
     }

@@ -4,10 +4,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Systemctl;
 
 /** Reports a CPU quota that is too low for corosync. */
 public final class CpuQuotaCheck extends HealthCheck {
@@ -32,8 +32,9 @@ public final class CpuQuotaCheck extends HealthCheck {
                                     + " of CPU time per second (CPUQuota)")
                             .suggestFix(
                                     "Remove the CPU quota.",
-                                    CommandRisk.NOTHING,
-                                    exam.commands().on(node.id(), "systemctl set-property corosync CPUQuota=")));
+                                    Systemctl.SET_PROPERTY
+                                            .of(SystemdUnitFacts.ENGINE, "CPUQuota=")
+                                            .on(node.id())));
         }
     }
 

@@ -1,10 +1,11 @@
 package org.quorate.diagnosis.check.node;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RealTimeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -62,7 +63,6 @@ public final class CpuReserveCheck extends HealthCheck {
                 .because("corosync has real-time priority, and " + evidence)
                 .suggestFix(
                         "Restore the reserve, and remove any setting or tuning profile that switches it off at boot.",
-                        new CommandRisk("up to 5 % of the CPU time of real-time programs"),
-                        exam.commands().on(node.id(), command));
+                        change(command).on(node.id()).losing("up to 5 % of the CPU time of real-time programs"));
     }
 }

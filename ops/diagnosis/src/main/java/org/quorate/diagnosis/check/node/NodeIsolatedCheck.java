@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.node;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.PingResult;
@@ -7,7 +9,6 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -91,7 +92,6 @@ public final class NodeIsolatedCheck extends HealthCheck {
                                 : "Suspect this node first: check its cables, switch ports, VLANs and the filters in front of it.")
                         + " Then run the doctor at the console of another node. Do not change the votes or the node list here,"
                         + " because the others may still be running. This command shows the local interfaces.",
-                CommandRisk.ONLY_READS,
-                "ip -brief address");
+                read("ip -brief address"));
     }
 }

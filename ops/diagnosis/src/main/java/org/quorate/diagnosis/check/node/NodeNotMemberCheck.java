@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.node;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +15,12 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixStep;
+import org.quorate.diagnosis.finding.FixSteps;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Severity;
@@ -86,8 +90,7 @@ public final class NodeNotMemberCheck extends HealthCheck {
                 .explains(Part.KNET.of(id))
                 .suggestFix(
                         "Check the switches, routes and filters between these nodes. This command asks a node that reaches both.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands().on(connected.getFirst().id(), "quorate doctor"));
+                        FixSteps.DOCTOR.on(connected.getFirst().id()));
         return true;
     }
 
@@ -157,21 +160,21 @@ public final class NodeNotMemberCheck extends HealthCheck {
         } else if (exam.cluster().localDirOption() != null) {
             findingBuilder
                     .because("corosync is running on it, but receives nothing from the other nodes")
-                    .suggestFix(
-                            "If the partition is simulated, heal it.",
-                            CommandRisk.NOTHING,
-                            exam.commands().quorate("heal"));
+                    .suggestFix("If the partition is simulated, heal it.", FixTool.CLUSTER.change("quorate heal"));
         } else if (nodeQueryResult.sshFailed()) {
             findingBuilder
                     .because("it could not be queried: " + nodeQueryResult.failure())
                     .suggestFix("Start the machine if it is off. Otherwise run the doctor at its console.");
         } else if (nodeQueryResult.facts() == null) {
+            FixStep status = read("systemctl status corosync");
             findingBuilder
                     .because("it could not be queried: " + nodeQueryResult.failure())
                     .suggestFix(
                             "Run the doctor on that node.",
-                            CommandRisk.ONLY_READS,
-                            exam.commands().on(id, "quorate doctor --local || systemctl status corosync"));
+                            FixSteps.doctor(" --local")
+                                    .ifItFails(status)
+                                    .orWithoutQuorate(status)
+                                    .on(id));
         } else if (MissingFacts.hasLateProbe(nodeQueryResult.facts())) {
             findingBuilder.suggestFix(MissingFacts.advice(exam.cluster(), List.of(id)));
         } else {
@@ -179,8 +182,7 @@ public final class NodeNotMemberCheck extends HealthCheck {
                     .because("corosync is running on it, and no cause was found on that machine")
                     .suggestFix(
                             "Look for a firewall between the nodes that drops UDP. This command shows the event log.",
-                            CommandRisk.ONLY_READS,
-                            exam.commands().quorate("history"));
+                            FixSteps.history(""));
         }
     }
 }

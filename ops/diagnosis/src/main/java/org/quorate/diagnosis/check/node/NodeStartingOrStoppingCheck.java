@@ -13,9 +13,9 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.UnitFailure;
@@ -60,10 +60,7 @@ public final class NodeStartingOrStoppingCheck extends HealthCheck {
         exam.report(Severity.NOTE, id, exam.cluster().title(id) + " is starting or stopping")
                 .explains(AffectedComponent.node(id))
                 .explains(AffectedComponent.unit(id, SystemdUnitFacts.ENGINE))
-                .suggestFix(
-                        "Run the doctor again in a few seconds.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands().quorate("doctor"));
+                .suggestFix("Run the doctor again in a few seconds.", FixSteps.DOCTOR);
     }
 
     /**
@@ -128,10 +125,7 @@ public final class NodeStartingOrStoppingCheck extends HealthCheck {
             exam.report(Severity.NOTE, node.id(), "pmxcfs on " + node + " is starting or stopping")
                     .explains(AffectedComponent.files(node.id()))
                     .explains(AffectedComponent.unit(node.id(), SystemdUnitFacts.FILES))
-                    .suggestFix(
-                            "Run the doctor again in a few seconds.",
-                            CommandRisk.ONLY_READS,
-                            exam.commands().quorate("doctor"));
+                    .suggestFix("Run the doctor again in a few seconds.", FixSteps.DOCTOR);
         }
     }
 }

@@ -8,9 +8,9 @@ import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -67,7 +67,6 @@ public final class RepeatedEvictionCheck extends HealthCheck {
                         + exam.when(observer, evictions.getLast().atMs()))
                 .suggestFix(
                         "Look at what came just before each loss: links that went down, or a stall or restart on that node.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands().quorate("history --since 1h"));
+                        FixSteps.history(" --since 1h"));
     }
 }

@@ -1,11 +1,12 @@
 package org.quorate.diagnosis.check.node;
 
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.time.Duration;
 import java.util.List;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -48,15 +49,11 @@ public final class SchedulingStallCheck extends HealthCheck {
                         .suggestFix(
                                 "Find out what was running at that time."
                                         + " Once the cause is fixed, this command clears the recorded stalls.",
-                                exam.cluster().localDirOption() == null
-                                        ? new CommandRisk("corosync's record of these stalls")
-                                        : CommandRisk.RESTARTS_COROSYNC,
-                                exam.commands()
-                                        .on(
-                                                node.id(),
-                                                exam.cluster().localDirOption() == null
-                                                        ? "corosync-cmapctl -m stats -s stats.clear.schedmiss u32 1"
-                                                        : exam.commands().engine("restart", node)));
+                                (exam.cluster().localDirOption() == null
+                                                ? change("corosync-cmapctl -m stats -s stats.clear.schedmiss u32 1")
+                                                        .on(node.id())
+                                                : exam.commands().restartCorosync(node))
+                                        .losing("corosync's record of these stalls"));
             }
         }
     }

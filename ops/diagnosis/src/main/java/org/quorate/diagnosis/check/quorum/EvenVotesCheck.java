@@ -1,9 +1,9 @@
 package org.quorate.diagnosis.check.quorum;
 
 import org.quorate.diagnosis.fact.RingFacts;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -37,8 +37,7 @@ public final class EvenVotesCheck extends HealthCheck {
                     .because("there are " + expected + " votes, and no tie-breaker")
                     .suggestFix(
                             "Add a QDevice as a tie-breaker; any small machine can host it. This command shows how to set it up.",
-                            CommandRisk.ONLY_READS,
-                            "pvecm help qdevice setup");
+                            FixTool.PROXMOX.read("pvecm help qdevice setup"));
         }
     }
 }

@@ -1,14 +1,17 @@
 package org.quorate.diagnosis.check.quorum;
 
+import static org.quorate.diagnosis.finding.FixEffect.General.DISTURBS_CLUSTER;
+import static org.quorate.diagnosis.finding.FixSteps.change;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -53,9 +56,10 @@ public final class ExpectedVotesMismatchCheck extends HealthCheck {
                 findingBuilder.suggestFix(
                         "Set the expected votes to " + listed
                                 + ". Remove expected_votes from corosync.conf if it is set.",
-                        CommandRisk.NOTHING,
-                        exam.commands()
-                                .on(ring.members().getFirst(), exam.commands().quorate("quorumtool -e " + listed)));
+                        FixTool.CLUSTER
+                                .change("quorate quorumtool -e " + listed, DISTURBS_CLUSTER)
+                                .orWithoutQuorate(change("corosync-quorumtool -e " + listed, DISTURBS_CLUSTER))
+                                .on(ring.members().getFirst()));
             } else {
                 findingBuilder.suggestFix(
                         "Bring the missing nodes back one at a time, so that each joins this"

@@ -3,10 +3,10 @@ package org.quorate.diagnosis.check.quorum;
 import java.util.List;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -50,8 +50,7 @@ public final class QuorumMarginCheck extends HealthCheck {
             } else {
                 findingBuilder.suggestFix(
                         "Add a node, or a QDevice on any small machine. This command shows how to set up a QDevice.",
-                        CommandRisk.ONLY_READS,
-                        "pvecm help qdevice setup");
+                        FixTool.PROXMOX.read("pvecm help qdevice setup"));
             }
         }
     }

@@ -4,12 +4,13 @@ import java.util.Collections;
 import java.util.List;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 
 /** Reports two partitions that both have quorum. */
 public final class SplitBrainCheck extends HealthCheck {
@@ -46,11 +47,7 @@ public final class SplitBrainCheck extends HealthCheck {
                         .suggestFix(
                                 "Stop corosync on that node now. Save its changes with 'quorate fs backup' before it rejoins."
                                         + " Afterwards 'quorate fs conflicts' on the side that lost lists its changes.",
-                                new CommandRisk(
-                                        "quorum on that node, so its /etc/pve becomes read-only, and HA there fences it"),
-                                exam.cluster().localDirOption() != null
-                                        ? exam.commands().quorate("stop " + node.id())
-                                        : exam.commands().on(node.id(), "systemctl stop corosync"));
+                                Systemctl.STOP.of(SystemdUnitFacts.ENGINE).on(node.id()));
             }
         }
     }

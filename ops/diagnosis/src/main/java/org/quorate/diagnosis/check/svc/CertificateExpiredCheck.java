@@ -30,7 +30,6 @@ public final class CertificateExpiredCheck extends HealthCheck {
                             port.works() && port.notAfterMs() < node.facts().takenMs())
                     .findFirst()
                     .ifPresent(port -> CertificateAdvice.give(
-                            exam,
                             node,
                             exam.report(
                                             Severity.WARNING,

@@ -12,6 +12,7 @@ import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 import org.quorate.diagnosis.finding.UnitCommands;
 import org.quorate.diagnosis.finding.UnitFailure;
 
@@ -56,7 +57,7 @@ public final class CorosyncStoppedCheck extends HealthCheck {
                 ServiceFacts.of(facts)
                         .lastWords(SystemdUnitFacts.ENGINE)
                         .forEach(line -> findingBuilder.because("it logged: " + line));
-                if (UnitCommands.adviseOnQueuedStart(exam, node, SystemdUnitFacts.ENGINE, findingBuilder)) {
+                if (UnitCommands.adviseOnQueuedStart(node, SystemdUnitFacts.ENGINE, findingBuilder)) {
                     continue;
                 }
                 findingBuilder.suggestFix(
@@ -66,10 +67,11 @@ public final class CorosyncStoppedCheck extends HealthCheck {
                                         .isPresent()
                                 ? "Start corosync. Its unit is disabled; 'systemctl enable corosync' starts it at every boot."
                                 : "Start corosync.",
-                        UnitCommands.riskOfStart(node, SystemdUnitFacts.ENGINE),
                         facts.unit(SystemdUnitFacts.ENGINE).isEmpty()
-                                ? exam.commands().engine("start", node)
-                                : UnitCommands.start(exam, node, SystemdUnitFacts.ENGINE));
+                                ? exam.commands()
+                                        .corosync(Systemctl.START, node)
+                                        .on(node.id())
+                                : UnitCommands.start(node, SystemdUnitFacts.ENGINE));
             }
         }
     }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -46,7 +45,6 @@ public final class CrashLoopCheck extends HealthCheck {
                         .ifPresent(last -> findingBuilder.because("its last warning or error: " + last.text()));
                 findingBuilder.suggestFix(
                         "Check its log to find out why it exits.",
-                        CommandRisk.ONLY_READS,
                         exam.commands().log(node.id(), SystemdUnitFacts.ENGINE, 100));
             }
         }

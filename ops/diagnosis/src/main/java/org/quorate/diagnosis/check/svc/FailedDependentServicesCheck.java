@@ -49,8 +49,7 @@ public final class FailedDependentServicesCheck extends HealthCheck {
                                         .toList());
                         finding.suggestFix(
                                 "Start the services in dependency order. 'journalctl -u NAME' shows why a service failed.",
-                                UnitCommands.riskOfStart(node, failed.getFirst().name()),
-                                UnitCommands.start(exam, node, failed.getFirst().name()));
+                                UnitCommands.start(node, failed.getFirst().name()));
                     });
         }
     }

@@ -6,9 +6,9 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.UnitDetails;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.host.ServiceProblem;
@@ -39,8 +39,7 @@ public final class FailingAlertsCheck extends HealthCheck {
                     .because(problems)
                     .suggestFix(
                             "Remove the cause, or the target. This command shows the last error on each node.",
-                            CommandRisk.ONLY_READS,
-                            "quorate alerts list");
+                            FixTool.QUORATE.read("quorate alerts list"));
         }
     }
 }

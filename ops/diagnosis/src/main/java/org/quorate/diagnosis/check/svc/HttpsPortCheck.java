@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.svc;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -12,13 +14,12 @@ import org.quorate.diagnosis.fact.UnitDetails;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CertificateAdvice;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
-import org.quorate.diagnosis.finding.UnitCommands;
 import org.quorate.host.ServiceProblem;
 
 /** Reports a running quorate-api or pveproxy whose port does not work, and names the cause. */
@@ -80,8 +81,7 @@ public final class HttpsPortCheck extends HealthCheck {
         if (!port.holder().isEmpty()) {
             finding.suggestFix(
                     "Stop that program, or move it to another port. The service then takes the port by itself.",
-                    CommandRisk.ONLY_READS,
-                    exam.commands().on(node.id(), "ss -tlpn sport = :" + port.port()));
+                    read("ss -tlpn sport = :" + port.port()).on(node.id()));
         } else if (port.fault() == PortFacts.Fault.SETTINGS
                 || code.equals(ServiceProblem.BAD_CONFIGURATION)
                 || code.equals(ServiceProblem.CANNOT_LISTEN)) {
@@ -91,12 +91,11 @@ public final class HttpsPortCheck extends HealthCheck {
                 || foreign.matches("(?is).*(certificate|signature|private key|-ssl\\.).*")) {
             String said = port.failure() + ' ' + services.lastWords(unit);
             CertificateAdvice.give(
-                    exam, node, finding, said.contains("pveproxy-ssl") || (port.works() && !said.contains("pve-ssl")));
+                    node, finding, said.contains("pveproxy-ssl") || (port.works() && !said.contains("pve-ssl")));
         } else {
             finding.suggestFix(
                     "Check whether the process is stopped or overloaded, and whether a firewall blocks the loopback interface. This command shows its log.",
-                    CommandRisk.ONLY_READS,
-                    UnitCommands.journal(exam, node, unit));
+                    FixSteps.journal(unit, 100).on(node.id()));
         }
     }
 

@@ -1,9 +1,10 @@
 package org.quorate.diagnosis.check.svc;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import org.quorate.diagnosis.fact.PressureFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.ServiceFacts;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -36,8 +37,7 @@ public final class MachinePressureCheck extends HealthCheck {
                                 + " % of the past ten seconds")
                         .suggestFix(
                                 "Free some memory. This command lists the largest processes.",
-                                CommandRisk.ONLY_READS,
-                                exam.commands().on(node.id(), "ps -eo rss,pid,comm --sort=-rss | head"));
+                                read("ps -eo rss,pid,comm --sort=-rss | head").on(node.id()));
             } else if (pressure.io() >= IO_PERCENT
                     && node.facts().disks().stream().anyMatch(disk -> disk.syncMs() >= SLOW_MS)) {
                 exam.report(Severity.WARNING, node.id(), "the disks of " + node + " are overloaded")
@@ -45,8 +45,8 @@ public final class MachinePressureCheck extends HealthCheck {
                                 + " % of the past ten seconds")
                         .suggestFix(
                                 "Reduce the load on the disks. This command lists the processes that are waiting for I/O.",
-                                CommandRisk.ONLY_READS,
-                                exam.commands().on(node.id(), "ps -eo state,pid,wchan:30,args | sed -n /^D/p"));
+                                read("ps -eo state,pid,wchan:30,args | sed -n /^D/p")
+                                        .on(node.id()));
             }
         }
     }

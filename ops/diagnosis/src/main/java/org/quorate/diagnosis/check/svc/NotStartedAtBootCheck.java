@@ -4,11 +4,12 @@ import java.util.List;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 
 /** Reports a corosync or pve-cluster that runs now, but that nothing would start after a reboot. */
 public final class NotStartedAtBootCheck extends HealthCheck {
@@ -38,12 +39,9 @@ public final class NotStartedAtBootCheck extends HealthCheck {
                                     + (unit.masked() ? "masked" : "disabled, and no enabled service starts it"))
                             .suggestFix(
                                     "Enable it, unless the node is meant to rejoin by hand.",
-                                    CommandRisk.NOTHING,
-                                    exam.commands()
-                                            .on(
-                                                    node.id(),
-                                                    (unit.masked() ? "systemctl unmask " + unit.name() + " && " : "")
-                                                            + "systemctl enable " + unit.name()));
+                                    FixSteps.unmask(unit)
+                                            .then(Systemctl.ENABLE.of(unit.name()))
+                                            .on(node.id()));
                 }
             }
         }

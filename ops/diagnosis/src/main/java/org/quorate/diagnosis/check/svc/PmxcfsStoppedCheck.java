@@ -8,10 +8,10 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.PmxcfsRejoin;
 import org.quorate.diagnosis.finding.Severity;
@@ -62,23 +62,20 @@ public final class PmxcfsStoppedCheck extends HealthCheck {
                 ServiceFacts.of(node.facts())
                         .lastWords(SystemdUnitFacts.FILES)
                         .forEach(line -> findingBuilder.because("it logged: " + line));
-                if (UnitCommands.adviseOnQueuedStart(exam, node, SystemdUnitFacts.FILES, findingBuilder)) {
+                if (UnitCommands.adviseOnQueuedStart(node, SystemdUnitFacts.FILES, findingBuilder)) {
                     continue;
                 }
                 if (ranInLocalMode(node)) {
                     findingBuilder.because(
                             "it last ran in local mode, so a plain start could replace the cluster's files with its own");
-                    PmxcfsRejoin.withNewDatabase(exam, node, findingBuilder, "");
+                    PmxcfsRejoin.withNewDatabase(exam, node, findingBuilder, FixSteps.NONE);
                     continue;
                 }
                 findingBuilder.suggestFix(
                         "Start pmxcfs.",
                         exam.cluster().localDirOption() != null
-                                ? CommandRisk.RESTARTS_COROSYNC
-                                : UnitCommands.riskOfStart(node, SystemdUnitFacts.FILES),
-                        exam.cluster().localDirOption() != null
-                                ? exam.commands().engine("restart", node)
-                                : UnitCommands.start(exam, node, SystemdUnitFacts.FILES));
+                                ? exam.commands().restartCorosync(node)
+                                : UnitCommands.start(node, SystemdUnitFacts.FILES));
             }
         }
     }

@@ -1,13 +1,15 @@
 package org.quorate.diagnosis.check.svc;
 
+import static org.quorate.diagnosis.finding.FixEffect.General.DISTURBS_CLUSTER;
+
 import java.util.List;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -37,9 +39,11 @@ public final class ProxmoxDaemonsCheck extends HealthCheck {
                         .because("quorate-proxmox is installed there, but takes effect only when the daemons restart")
                         .suggestFix(
                                 "Restart the daemons with this command, on one node at a time. 'quorate rolling restart' does that for all nodes.",
-                                new CommandRisk(
-                                        "the node leaves the cluster for a moment, and HA does not recover its guests meanwhile; they keep running"),
-                                exam.commands().on(node.id(), "/usr/lib/quorate/bin/restart-daemons"));
+                                FixTool.QUORATE
+                                        .change("/usr/lib/quorate/bin/restart-daemons", DISTURBS_CLUSTER)
+                                        .on(node.id())
+                                        .losing(
+                                                "the node leaves the cluster for a moment, and HA does not recover its guests meanwhile; they keep running"));
             }
         }
     }

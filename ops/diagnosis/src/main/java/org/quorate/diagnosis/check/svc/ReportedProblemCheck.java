@@ -7,13 +7,12 @@ import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.UnitDetails;
 import org.quorate.diagnosis.finding.AffectedComponent;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
-import org.quorate.diagnosis.finding.UnitCommands;
 import org.quorate.diagnosis.finding.UnitFailure;
 import org.quorate.host.ServiceProblem;
 
@@ -85,6 +84,7 @@ public final class ReportedProblemCheck extends HealthCheck {
             default -> "Remove the cause; the service tries again by itself.";
         };
         finding.suggestFix(
-                words + " This command shows its log.", CommandRisk.ONLY_READS, UnitCommands.journal(exam, node, unit));
+                words + " This command shows its log.",
+                FixSteps.journal(unit, 100).on(node.id()));
     }
 }

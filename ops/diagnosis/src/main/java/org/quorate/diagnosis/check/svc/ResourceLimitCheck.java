@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.svc;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.PortFacts;
 import org.quorate.diagnosis.fact.PressureFacts;
@@ -9,7 +11,6 @@ import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.fact.UnitDetails;
 import org.quorate.diagnosis.fact.UnitResources;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -17,6 +18,7 @@ import org.quorate.diagnosis.finding.FixCommandBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 import org.quorate.diagnosis.finding.UnitCommands;
 
 /** Reports a running service that a limit of its unit or cgroup holds back. */
@@ -54,7 +56,7 @@ public final class ResourceLimitCheck extends HealthCheck {
             UnitDetails details,
             UnitResources used) {
         String name = FixCommandBuilder.name(unit.name());
-        CommandRisk limit = new CommandRisk("the limit, which protects the node's other programs");
+        String limit = "the limit, which protects the node's other programs";
         PressureFacts pressure = used.pressure();
         if (isNear(used.openFiles(), used.openFileLimit())) {
             report(exam, node, name, details, "is running out of file descriptors")
@@ -62,16 +64,18 @@ public final class ResourceLimitCheck extends HealthCheck {
                             + " (LimitNOFILE)")
                     .suggestFix(
                             "Raise LimitNOFILE in its unit, or end the client that holds so many connections. This command lists its files.",
-                            CommandRisk.ONLY_READS,
-                            exam.commands().on(node.id(), "ls -l /proc/" + Math.max(1, details.mainPid()) + "/fd"));
+                            read("ls -l /proc/" + Math.max(1, details.mainPid()) + "/fd")
+                                    .on(node.id()));
         } else if (isNear(used.tasks(), used.taskLimit())) {
             report(exam, node, name, details, "is at its limit of tasks")
                     .because("it has " + used.tasks() + " threads and processes, and may have " + used.taskLimit()
                             + " (TasksMax)")
                     .suggestFix(
                             "Restore systemd's default limit.",
-                            limit,
-                            exam.commands().on(node.id(), "systemctl set-property " + name + " TasksMax=15%"));
+                            Systemctl.SET_PROPERTY
+                                    .of(name, "TasksMax=15%")
+                                    .on(node.id())
+                                    .losing(limit));
         } else if (isNear(used.memoryBytes(), used.memoryLimitBytes())
                 || (used.memoryLimitBytes() > 0 && pressure != null && pressure.memory() >= STALLED_PERCENT)) {
             report(exam, node, name, details, "is at its memory limit")
@@ -79,12 +83,10 @@ public final class ResourceLimitCheck extends HealthCheck {
                             + (used.memoryLimitBytes() >> 20) + " MiB (MemoryMax or MemoryHigh)")
                     .suggestFix(
                             "Remove the limit.",
-                            limit,
-                            exam.commands()
-                                    .on(
-                                            node.id(),
-                                            "systemctl set-property " + name
-                                                    + " MemoryMax=infinity MemoryHigh=infinity"));
+                            Systemctl.SET_PROPERTY
+                                    .of(name, "MemoryMax=infinity MemoryHigh=infinity")
+                                    .on(node.id())
+                                    .losing(limit));
         } else if (used.cpuPercent() > 0
                 && used.cpuPercent() < TIGHT_CPU_PERCENT
                 // The quota of corosync's own unit has a check of its own.
@@ -98,8 +100,10 @@ public final class ResourceLimitCheck extends HealthCheck {
             } else {
                 finding.suggestFix(
                         "Remove the CPU quota.",
-                        limit,
-                        exam.commands().on(node.id(), "systemctl set-property " + name + " CPUQuota="));
+                        Systemctl.SET_PROPERTY
+                                .of(name, "CPUQuota=")
+                                .on(node.id())
+                                .losing(limit));
             }
         }
     }

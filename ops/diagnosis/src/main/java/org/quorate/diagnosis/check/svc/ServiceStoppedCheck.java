@@ -8,7 +8,7 @@ import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
-import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.UnitCommands;
@@ -46,15 +46,12 @@ public final class ServiceStoppedCheck extends HealthCheck {
                             .onlyWhenSettled()
                             .because(UnitCommands.state(exam, node, unit));
                     UnitCommands.explainDown(finding, node, unit.name());
-                    String name = FixCommandBuilder.name(unit.name());
+
                     finding.suggestFix(
                             "Start it, unless it was stopped on purpose.",
-                            UnitCommands.riskOfStart(name),
-                            exam.commands()
-                                    .on(
-                                            node.id(),
-                                            (unit.masked() ? "systemctl unmask " + name + " && " : "")
-                                                    + "systemctl start " + name));
+                            FixSteps.unmask(unit)
+                                    .then(UnitCommands.start(unit.name()))
+                                    .on(node.id()));
                 }
             }
         }

@@ -1,11 +1,12 @@
 package org.quorate.diagnosis.check.svc;
 
+import static org.quorate.diagnosis.finding.FixSteps.read;
+
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -45,12 +46,8 @@ public final class UnmanagedDaemonCheck extends HealthCheck {
                                 .suggestFix(
                                         "At a quiet time, end that process and start " + name
                                                 + ".service. First check with this command which options it was given.",
-                                        CommandRisk.ONLY_READS,
-                                        exam.commands()
-                                                .on(
-                                                        node.id(),
-                                                        "ps -ww -o pid,unit,lstart,args -p "
-                                                                + Math.max(1, process.pid()))));
+                                        read("ps -ww -o pid,unit,lstart,args -p " + Math.max(1, process.pid()))
+                                                .on(node.id())));
             }
         }
     }

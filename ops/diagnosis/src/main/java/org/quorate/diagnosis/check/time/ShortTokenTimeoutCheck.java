@@ -5,7 +5,6 @@ import org.quorate.diagnosis.fact.FailoverTimeouts;
 import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -47,10 +46,10 @@ public final class ShortTokenTimeoutCheck extends HealthCheck {
                     .because(exam.commands().obstaclesToSetTotem())
                     .suggestFix(
                             "Raise the token timeout to the required value or to the default of 3000 ms, whichever is higher.",
-                            new CommandRisk("some speed of failover, because a dead node is noticed later"),
                             exam.commands()
                                     .setTotem(Map.of(
-                                            "token", Math.clamp(neededMs, 3000, FailoverTimeouts.LONGEST_TOKEN_MS))));
+                                            "token", Math.clamp(neededMs, 3000, FailoverTimeouts.LONGEST_TOKEN_MS)))
+                                    .losing("some speed of failover, because a dead node is noticed later"));
         }
     }
 }

@@ -6,7 +6,6 @@ import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -50,9 +49,10 @@ public final class WatchdogMarginCheck extends HealthCheck {
                     .suggestFix(
                             "Set token to its default of 3000 ms, and token_coefficient"
                                     + " to 125 ms, as 'pvecm create' does (its default is 650 ms).",
-                            new CommandRisk(
-                                    "a node that stalls for longer than the new timeout, which is then evicted"),
-                            exam.commands().setTotem(Map.of("token", 3000L, "token_coefficient", 125L)));
+                            exam.commands()
+                                    .setTotem(Map.of("token", 3000L, "token_coefficient", 125L))
+                                    .losing(
+                                            "a node that stalls for longer than the new timeout, which is then evicted"));
         }
     }
 }

@@ -30,6 +30,9 @@ final class FakeQdeviceCluster {
                 .all("/ring/votes/total", nodes + 1)
                 .all("/ring/votes/flags", List.of("quorate", "device_registered", "device_alive", "device_cast_vote"));
         servers(connected(HOST));
+        for (int node = 1; node <= nodes; node++) {
+            unit(node, "active", "success", true);
+        }
     }
 
     /** Returns a machine that is only a qnetd, and serves the cluster "ward". */

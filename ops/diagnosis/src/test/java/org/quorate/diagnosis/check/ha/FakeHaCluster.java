@@ -24,7 +24,7 @@ public final class FakeHaCluster {
 
     private FakeHaCluster() {}
 
-    static FakeClusterFacts healthy() {
+    public static FakeClusterFacts healthy() {
         List<HaClusterState.Node> nodes = Stream.of(1, 2, 3)
                 .map(id -> new HaClusterState.Node(
                         "pvhp" + id, "online", "active", NOW - 9000, true, id == 3, false, id / 3, id / 3, ""))
