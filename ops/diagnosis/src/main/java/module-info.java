@@ -2,7 +2,7 @@
 // The module is open because Jackson binds its records by reflection.
 open module org.quorate.diagnosis {
     requires transitive org.quorate.base;
-    requires org.quorate.ha;
+    requires transitive org.quorate.ha;
     requires org.quorate.host;
     requires org.quorate.posix;
     requires org.quorate.qdevice;

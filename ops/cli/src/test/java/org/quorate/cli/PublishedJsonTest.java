@@ -44,6 +44,7 @@ import org.quorate.diagnosis.advice.TimeoutAdvice;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.history.ClusterTimeline;
 import org.quorate.diagnosis.preflight.Failover;
@@ -253,6 +254,7 @@ final class PublishedJsonTest {
                 "a",
                 List.of("b"),
                 "c",
+                FixSteps.NONE,
                 "",
                 "",
                 List.of(new Finding.Symptom("QR-HEALTH-001", severity, 1, "f", List.of("g"), true))));

@@ -21,6 +21,7 @@ import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.PortFacts;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.finding.Acknowledgements;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -146,21 +147,21 @@ public final class Doctor {
 
     /** A collection that was cut short lacks many parts for one reason, so these share a line. */
     private static List<String> unknownParts(String node, NodeFacts facts) {
-        Map<String, String> parts = facts.unknown();
+        Map<String, UnknownReason> parts = facts.unknown();
         if (parts.keySet().containsAll(NodeFacts.ALL_PARTS)) {
             return List.of("the state of " + node + ": " + parts.get(NodeFacts.RING));
         }
         List<String> lines = new ArrayList<>();
         List<String> starved = new ArrayList<>();
         parts.forEach((what, why) -> {
-            if (why.equals(NodeFacts.STARVED)) {
+            if (why.equals(UnknownReason.STARVED)) {
                 starved.add(label(what));
             } else {
                 lines.add(label(what) + " of " + node + ": " + why);
             }
         });
         if (!starved.isEmpty()) {
-            lines.add(String.join(", ", starved) + " of " + node + ": " + NodeFacts.STARVED);
+            lines.add(String.join(", ", starved) + " of " + node + ": " + UnknownReason.STARVED);
         }
         return lines;
     }

@@ -12,6 +12,7 @@ import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.finding.Acknowledgements;
 import org.quorate.diagnosis.finding.Finding;
 
@@ -61,7 +62,7 @@ class HiddenFaultsTest {
         assertThat(FakeMounts.cluster().set(3, "/ring/quorate", false).report().status())
                 .isEqualTo(DoctorReport.Status.FAILURE);
         assertThat(FakeMounts.cluster()
-                        .set(3, "/unknown", Map.of(NodeFacts.SERVICES, NodeFacts.LATE))
+                        .set(3, "/unknown", Map.of(NodeFacts.SERVICES, UnknownReason.TIMED_OUT))
                         .report()
                         .status())
                 .isEqualTo(DoctorReport.Status.UNKNOWN);
@@ -71,7 +72,7 @@ class HiddenFaultsTest {
     void aCorosyncThatRefusesItsClientsIsAFailure() {
         assertThat(new FakeClusterFacts(3)
                         .set(2, "/ring", null)
-                        .set(2, "/unknown", Map.of(NodeFacts.RING, NodeFacts.REFUSES_CLIENTS))
+                        .set(2, "/unknown", Map.of(NodeFacts.RING, UnknownReason.REFUSES_CLIENTS))
                         .report()
                         .findings())
                 .anyMatch(finding -> finding.headline().contains("no client can connect"));

@@ -18,6 +18,7 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 
 /** Removes facts from a recording in the way in which {@code StagedProbeRunner} leaves them out after a timeout. */
 final class TimedOutProbes {
@@ -43,7 +44,8 @@ final class TimedOutProbes {
                         return answer;
                     }
                     return probe.equals(ANSWER) && !isOwn
-                            ? new NodeQueryResult(id, answer.name(), null, answer.address(), NodeFacts.LATE, 0)
+                            ? new NodeQueryResult(
+                                    id, answer.name(), null, answer.address(), UnknownReason.TIMED_OUT.text(), 0)
                             : with(answer, "facts", without(facts, probe));
                 })
                 .toList();
@@ -56,8 +58,8 @@ final class TimedOutProbes {
         for (String probe : probes) {
             facts = erase(facts, probe);
             if (!probe.equals(CAPTURE) && !probe.equals(ANSWER)) {
-                Map<String, String> unknown = new TreeMap<>(facts.unknown());
-                unknown.put(probe, NodeFacts.LATE);
+                Map<String, UnknownReason> unknown = new TreeMap<>(facts.unknown());
+                unknown.put(probe, UnknownReason.TIMED_OUT);
                 facts = with(facts, "unknown", unknown);
             }
         }
@@ -69,7 +71,7 @@ final class TimedOutProbes {
         NetworkFacts network = facts.network();
         HaFacts ha = facts.ha();
         return switch (probe) {
-            case ANSWER -> NodeFacts.unknown(facts.host(), facts.takenMs(), NodeFacts.LATE);
+            case ANSWER -> NodeFacts.unknown(facts.host(), facts.takenMs(), UnknownReason.TIMED_OUT.text());
             // Without the ring's state, nothing calls for a look at the packets and the firewall.
             case NodeFacts.RING -> with(erase(erase(facts, CAPTURE), NodeFacts.FIREWALL), "ring", null);
             case NodeFacts.COUNTERS ->

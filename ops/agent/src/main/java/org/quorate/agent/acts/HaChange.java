@@ -2,6 +2,7 @@ package org.quorate.agent.acts;
 
 import java.util.Map;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.ha.config.RequestedState;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.ha.HaRequest;
 
@@ -14,17 +15,17 @@ import org.quorate.management.ha.HaRequest;
  */
 record HaChange(HaRequest request, Map<String, String> values, String arguments, String meaning, String undo) {
     static HaChange state(ValidatedParameters given) {
-        String state = given.text("state");
+        RequestedState state = RequestedState.parse(given.text("state"));
         return new HaChange(
                 HaRequest.SET_RESOURCE,
                 given.matching("sid|state"),
-                "set " + TextFormatting.quoted(given.text("sid")) + " --state " + state,
+                "set " + TextFormatting.quoted(given.text("sid")) + " --state " + state.word(),
                 switch (state) {
-                    case "started" -> "HA keeps the service running, and recovers it if its node fails.";
-                    case "stopped" -> "The service stays stopped, also after a reboot or a failover.";
+                    case STARTED -> "HA keeps the service running, and recovers it if its node fails.";
+                    case STOPPED -> "The service stays stopped, also after a reboot or a failover.";
                     default -> "The service leaves the error state, stays stopped, and is not moved if its node fails.";
                 },
-                state.equals("started") ? "Stop the service." : "Start the service.");
+                state == RequestedState.STARTED ? "Stop the service." : "Start the service.");
     }
 
     static HaChange move(ValidatedParameters given) {

@@ -16,7 +16,11 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.health.HaServiceVerification;
+import org.quorate.ha.Keyword;
 import org.quorate.ha.lease.FailoverTime;
+import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.ServiceState;
 
 /**
  * The section "High availability".
@@ -77,9 +81,7 @@ record HaPanel(
                                 TextFormatting.printable(service.node()),
                                 serviceState(ha, service),
                                 TextFormatting.printable(service.requested()),
-                                service.state().equals("error")
-                                        && (service.details() == null
-                                                || !service.details().retried()),
+                                service.needsOperator(),
                                 service.failures().stream()
                                         .map(each ->
                                                 TextFormatting.printable("On " + each.node() + ": " + each.reason()))
@@ -183,7 +185,7 @@ record HaPanel(
                 lines.add(new Status(
                         StatusLevel.FAILURE,
                         "The master waits for proof that " + node.name() + " is off: " + node.missingProof() + '.'));
-            } else if (node.state().equals("fence")) {
+            } else if (node.is(NodeState.FENCE)) {
                 lines.add(new Status(StatusLevel.WARNING, node.name() + " is being fenced."));
             }
         }
@@ -231,15 +233,15 @@ record HaPanel(
     }
 
     static Status serviceState(HaOverview ha, HaClusterState.Service service) {
-        String text = switch (service.state()) {
-            case "started" -> service.running() ? "started" : "starting";
-            case "request_start" -> "starting";
-            case "request_stop" -> "stopping";
-            case "migrate", "relocate", "request_start_balance" -> "moving to " + service.target();
-            case "freeze" -> "unmanaged (freeze)";
-            case "fence" -> "waiting for fencing";
-            case "recovery" -> "no recovery node";
-            default -> service.state();
+        String text = switch (Keyword.find(ServiceState.class, service.state()).orElse(null)) {
+            case STARTED -> service.running() ? "started" : "starting";
+            case REQUEST_START -> "starting";
+            case REQUEST_STOP -> "stopping";
+            case MIGRATE, RELOCATE, REQUEST_START_BALANCE -> "moving to " + service.target();
+            case FREEZE -> "unmanaged (freeze)";
+            case FENCE -> "waiting for fencing";
+            case RECOVERY -> "no recovery node";
+            case null, default -> service.state();
         };
         if (service.isInTrouble()) {
             return new Status(StatusLevel.FAILURE, text);
@@ -253,10 +255,8 @@ record HaPanel(
             return new Status(deviation.orWorse(StatusLevel.WARNING), halt.get());
         }
         // The master keeps the state for a minute after a node has left.
-        boolean isLost = service.state().equals("started") && !reports(ha, service.node());
-        if (!isKnown(ha)
-                || isLost
-                || (ha.state().isDisarmed() && !service.state().equals("freeze"))) {
+        boolean isLost = service.is(ServiceState.STARTED) && !reports(ha, service.node());
+        if (!isKnown(ha) || isLost || (ha.state().isDisarmed() && !service.is(ServiceState.FREEZE))) {
             return new Status(StatusLevel.UNKNOWN, "last seen " + text);
         }
         return new Status(service.isAsRequested() && service.running() ? StatusLevel.OK : deviation, text);
@@ -264,8 +264,7 @@ record HaPanel(
 
     /** Returns the state of a service that the master believes to be running, if its node sees that it is not. */
     private static Optional<String> observedHalt(HaOverview ha, HaClusterState.Service service) {
-        if (!service.requested().equals("started")
-                || !(service.running() || service.state().equals("freeze"))) {
+        if (!service.isBelievedToRun()) {
             return Optional.empty();
         }
         HaLocalFacts local = ha.local(service.node());
@@ -280,14 +279,14 @@ record HaPanel(
     }
 
     private static Status nodeState(HaOverview ha, HaClusterState.Node node) {
-        if (node.state().equals("fence")) {
+        if (node.is(NodeState.FENCE)) {
             return new Status(
                     StatusLevel.FAILURE, node.missingProof().isEmpty() ? "being fenced" : "waiting for proof");
         }
         if (!ha.isCurrent() || ha.cluster().mainRing().isEmpty()) {
             return new Status(StatusLevel.UNKNOWN, "unknown");
         }
-        if (node.maintenance() || node.state().equals("maintenance")) {
+        if (node.maintenance() || node.is(NodeState.MAINTENANCE)) {
             return new Status(StatusLevel.NOTE, "maintenance");
         }
         if (!ha.isMember(node.name())) {
@@ -300,7 +299,7 @@ record HaPanel(
             return new Status(
                     ha.mayBeStarting(node.name()) ? StatusLevel.NOTE : StatusLevel.WARNING, "LRM not running");
         }
-        return node.mode().equals("active")
+        return node.hasMode(LrmMode.ACTIVE)
                 ? new Status(StatusLevel.OK, "online")
                 : new Status(StatusLevel.NOTE, node.mode());
     }

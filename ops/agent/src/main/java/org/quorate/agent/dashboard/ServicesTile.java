@@ -8,6 +8,7 @@ import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.HaUse;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.ha.status.ServiceState;
 
 /** Computes the tile that shows whether the HA services run. */
 final class ServicesTile {
@@ -41,14 +42,14 @@ final class ServicesTile {
                 .filter(each -> !each.isAsRequested() || level(ha, each).compareTo(StatusLevel.NOTE) > 0)
                 .sorted(Comparator.comparing(each -> level(ha, each), Comparator.reverseOrder()))
                 .toList();
-        long running = state.states().getOrDefault("started", 0)
+        long running = state.states().getOrDefault(ServiceState.STARTED.word(), 0)
                 - deviating.stream()
-                        .filter(each -> each.state().equals("started"))
+                        .filter(each -> each.is(ServiceState.STARTED))
                         .count();
         // A service in the state freeze is not monitored, and a virtual machine keeps running while it migrates.
         boolean isSure = deviating.stream()
-                .noneMatch(each -> level(ha, each) == StatusLevel.UNKNOWN
-                        || List.of("freeze", "migrate").contains(each.state()));
+                .noneMatch(each ->
+                        level(ha, each) == StatusLevel.UNKNOWN || each.is(ServiceState.FREEZE, ServiceState.MIGRATE));
         String share = running + " of " + state.serviceCount() + (isSure ? " running" : " known to run");
         // A long list is cut, and may have lost the services of a node that has just failed.
         boolean isCut = state.services().size() < state.serviceCount();

@@ -17,6 +17,7 @@ import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.RollingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 
 /** Tests the plans for the node n1 of a cluster with HA services. */
 class MaintenanceActionTest {
@@ -79,12 +80,13 @@ class MaintenanceActionTest {
     @Test
     void aMissingFactNeverSelectsTheStopOfCorosync() {
         for (UnaryOperator<NodeFactsBuilder> gap : List.<UnaryOperator<NodeFactsBuilder>>of(
-                facts -> facts.ha(null).unknown(Map.of(NodeFacts.HA_FILES, NodeFacts.LATE)),
+                facts -> facts.ha(null).unknown(Map.of(NodeFacts.HA_FILES, UnknownReason.TIMED_OUT)),
                 facts -> facts.ha(null)
                         .tree(null)
-                        .unknown(Map.of(NodeFacts.TREE, NodeFacts.LATE, NodeFacts.UNITS, NodeFacts.LATE)),
-                facts -> facts.tree(null).unknown(Map.of(NodeFacts.TREE, NodeFacts.LATE)),
-                facts -> facts.ring(null).unknown(Map.of(NodeFacts.PROGRAMS, NodeFacts.LATE)))) {
+                        .unknown(Map.of(
+                                NodeFacts.TREE, UnknownReason.TIMED_OUT, NodeFacts.UNITS, UnknownReason.TIMED_OUT)),
+                facts -> facts.tree(null).unknown(Map.of(NodeFacts.TREE, UnknownReason.TIMED_OUT)),
+                facts -> facts.ring(null).unknown(Map.of(NodeFacts.PROGRAMS, UnknownReason.TIMED_OUT)))) {
             gaps = gap;
             assertThatThrownBy(() -> plan("begin")).hasMessageStartingWith("it is unknown whether");
             assertThatThrownBy(() -> plan("end")).hasMessageStartingWith("it is unknown whether");

@@ -13,6 +13,7 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.Acknowledgements;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.Severity;
 
 class ExaminationTest {
@@ -25,6 +26,7 @@ class ExaminationTest {
                 "headline",
                 List.of("evidence"),
                 "",
+                FixSteps.NONE,
                 "reboot",
                 "",
                 List.of(symptoms));

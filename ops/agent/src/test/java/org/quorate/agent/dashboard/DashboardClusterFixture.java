@@ -21,6 +21,7 @@ import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 
 /**
  * A healthy cluster of nodes n1, n2 and so on with two links, into which a test injects faults. n1 is the local node.
@@ -39,7 +40,7 @@ final class DashboardClusterFixture {
 
     final List<String> flags = new ArrayList<>();
     /** What no node could determine. */
-    final Map<String, String> unknown = new HashMap<>();
+    final Map<String, UnknownReason> unknown = new HashMap<>();
 
     long quorum;
     long deviceVotes;

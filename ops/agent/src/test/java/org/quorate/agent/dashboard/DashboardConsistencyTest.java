@@ -20,6 +20,7 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.history.ClusterTimeline;
 import org.quorate.diagnosis.probe.FactsJson;
 
@@ -83,7 +84,10 @@ class DashboardConsistencyTest {
                 switch (random.nextInt(12)) {
                     case 0 -> ((ObjectNode) answer).put("failure", "timed out").putNull("facts");
                     case 1 -> told.putNull("ring");
-                    case 2 -> told.putNull("ring").withObjectProperty("unknown").put(NodeFacts.RING, NodeFacts.LATE);
+                    case 2 ->
+                        told.putNull("ring")
+                                .withObjectProperty("unknown")
+                                .put(NodeFacts.RING, UnknownReason.TIMED_OUT.text());
                     case 3 -> {
                         PmxcfsFacts.State[] states = PmxcfsFacts.State.values();
                         if (told.path("tree") instanceof ObjectNode mount) {

@@ -14,6 +14,7 @@ import org.quorate.diagnosis.fact.HaLocalFacts;
 import org.quorate.diagnosis.fact.HaRuleFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 
 class HaPanelTest {
     private final DashboardClusterFixture cluster = new DashboardClusterFixture(3);
@@ -134,13 +135,14 @@ class HaPanelTest {
 
     @Test
     void missingFactsBecomeNoClaims() {
-        cluster.unknown.putAll(Map.of(NodeFacts.HA_FILES, NodeFacts.LATE, NodeFacts.HISTORY, NodeFacts.LATE));
+        cluster.unknown.putAll(
+                Map.of(NodeFacts.HA_FILES, UnknownReason.TIMED_OUT, NodeFacts.HISTORY, UnknownReason.TIMED_OUT));
         assertThat(Objects.requireNonNull(tiles().services()).level()).isEqualTo(StatusLevel.UNKNOWN);
         assertThat(tiles().next().headline()).isEqualTo("Failover is not verified");
         assertThat(tiles().changed().detail()).isEqualTo("The event logs could not be read.");
         assertThat(DashboardViewModel.of(cluster.facts()).token()).allMatch(node -> node.longestWaitMs() == -1);
 
-        cluster.unknown.put(NodeFacts.RING, NodeFacts.LATE);
+        cluster.unknown.put(NodeFacts.RING, UnknownReason.TIMED_OUT);
         cluster.withoutEngine.addAll(List.of(1L, 2L, 3L));
         assertThat(panel().nodes()).extracting(node -> node.state().text()).containsOnly("unknown");
     }
@@ -162,7 +164,7 @@ class HaPanelTest {
     @Test
     void eventsThatCouldNotBeReadAreNotAbsent() {
         assertThat(panel().eventsComplete()).isTrue();
-        cluster.unknown.put(NodeFacts.HA_HISTORY, NodeFacts.LATE);
+        cluster.unknown.put(NodeFacts.HA_HISTORY, UnknownReason.TIMED_OUT);
         assertThat(panel().eventsComplete()).isFalse();
     }
 

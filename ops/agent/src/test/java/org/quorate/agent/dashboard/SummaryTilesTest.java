@@ -12,6 +12,7 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
@@ -97,7 +98,7 @@ class SummaryTilesTest {
     @Test
     void aLateAnswerOfCorosyncIsNoLossOfQuorum() {
         DashboardClusterFixture fixture = new DashboardClusterFixture(3);
-        RespondingNode late = new RespondingNode(1, "n1", NodeFacts.unknown("n1", 0, NodeFacts.STARVED));
+        RespondingNode late = new RespondingNode(1, "n1", NodeFacts.unknown("n1", 0, UnknownReason.STARVED.text()));
         fixture.silent.add(1L);
         assertThat(text(QuorumTile.answer(new ClusterFacts(late, fixture.facts().answers(), null))))
                 .startsWith("OK Yes |");
@@ -105,7 +106,7 @@ class SummaryTilesTest {
         fixture.silent.clear();
         fixture.withoutEngine.addAll(List.of(2L, 3L));
         assertThat(answers(fixture).next().headline()).isEqualTo("Quorum is already lost");
-        fixture.unknown.put(NodeFacts.RING, NodeFacts.STARVED);
+        fixture.unknown.put(NodeFacts.RING, UnknownReason.STARVED);
         assertThat(answers(fixture).next().headline()).isEqualTo("Quorum is already lost here");
     }
 

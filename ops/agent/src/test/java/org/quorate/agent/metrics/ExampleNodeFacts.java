@@ -21,6 +21,7 @@ import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.QdeviceFacts;
 import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 
 /** The facts of node 1 of three, with two links. It is healthy until a test changes it. */
 final class ExampleNodeFacts {
@@ -33,7 +34,7 @@ final class ExampleNodeFacts {
     List<Long> members = List.of(1L, 2L, 3L);
     Set<Integer> linksDown = Set.of();
     List<LoggedEvent> events = List.of(event(-5000, LoggedEvent.Kind.STARTED, ""));
-    Map<String, String> unknown = Map.of();
+    Map<String, UnknownReason> unknown = Map.of();
 
     @Nullable
     HaFacts ha = new FakeHaFacts(NOW_MS, "pve").withLeases().facts();

@@ -19,6 +19,7 @@ import org.quorate.agent.http.Router;
 import org.quorate.agent.http.Visibility;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 
 class MetricsHandlerTest {
     private static final String LINK = "{link=\"1\",peer=\"pve2\",peer_id=\"2\"}";
@@ -73,7 +74,7 @@ class MetricsHandlerTest {
     @Test
     void promtoolAcceptsEveryMetricAndAnyName() throws IOException, InterruptedException {
         node.clusterName = "a\"b\\c\nd";
-        node.unknown = Map.of(NodeFacts.PROGRAMS, "no /proc");
+        node.unknown = Map.of(NodeFacts.PROGRAMS, UnknownReason.of("no /proc"));
         String text = node.text();
         assertThat(PrometheusMetric.values())
                 .allSatisfy(metric -> assertThat(text).contains("# TYPE " + metric.sampleName() + ' '));

@@ -13,6 +13,7 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.fact.UnknownReason;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,11 +46,11 @@ final class ConfigAdviseCommand implements Callable<Integer> {
         ClusterFacts cluster = diagnosisTargetOptions.survey().take(BUDGET, patienceOption.begin());
         CorosyncSettings settings = cluster.own().facts().settings();
         if (settings.nodes().isEmpty()) {
-            String late = cluster.own().facts().unknown().get(NodeFacts.CONF);
+            UnknownReason late = cluster.own().facts().unknown().get(NodeFacts.CONF);
             throw new CommandFailure("nothing could be measured: no daemon answers, and "
                     + (late == null
                             ? "there is no corosync.conf with a node list; see 'quorate config check'"
-                            : "corosync.conf could not be read: " + TextFormatting.printable(late)));
+                            : "corosync.conf could not be read: " + TextFormatting.printable(late.text())));
         }
         TimeoutAdvice advice = TimeoutAdvice.of(settings, LatencyMeasurements.of(cluster));
         System.out.print(json ? TimeoutAdviceFormatter.json(advice) + '\n' : TimeoutAdviceFormatter.text(advice));

@@ -8,10 +8,11 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.UnknownReason;
 
 class HistoryCommandTest {
     private static final NodeFacts READ = NodeFacts.builder("", 0).build();
-    private static final NodeFacts UNREAD = NodeFacts.unknown("", 0, NodeFacts.LATE);
+    private static final NodeFacts UNREAD = NodeFacts.unknown("", 0, UnknownReason.TIMED_OUT.text());
 
     private static String text(NodeFacts own, NodeFacts other) {
         List<NodeQueryResult> answers =

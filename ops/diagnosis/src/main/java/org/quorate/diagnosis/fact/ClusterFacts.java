@@ -164,7 +164,7 @@ public record ClusterFacts(
     /** Returns whether a node has missed the deadline, although it is a member or answers pings. */
     public boolean isRunningButLate(NodeQueryResult answer) {
         return answer.facts() == null
-                && answer.failure().contains(NodeFacts.LATE)
+                && answer.isLate()
                 && (isIn(answer.id())
                         || own.facts().echoes().stream()
                                 .anyMatch(ping -> ping.node() == answer.id() && ping.answered() > 0));

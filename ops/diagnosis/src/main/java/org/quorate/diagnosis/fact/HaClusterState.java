@@ -4,10 +4,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.ha.config.RequestedState;
+import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.ServiceState;
 
 /**
  * A summary of the HA configuration and status files. Times are in ms since the epoch, by the clock of the node that wrote the file.
+ * States are kept as words, so that those of a newer release are shown as they are. They match no constant of this release.
  *
  * @param configuredMs when the list of services or the settings of leases were last changed
  * @param master the node that last wrote the manager's status; empty if none has
@@ -133,6 +139,14 @@ public record HaClusterState(
                     List.of());
         }
 
+        public boolean is(NodeState known) {
+            return state.equals(known.word());
+        }
+
+        public boolean hasMode(LrmMode known) {
+            return mode.equals(known.word());
+        }
+
         /** Returns whether the node has announced a guard of which this is true. */
         public boolean hasGuard(Predicate<HaGuardFacts> condition) {
             return guard != null && condition.test(guard);
@@ -157,25 +171,43 @@ public record HaClusterState(
             boolean running,
             String target,
             @Nullable HaServiceDetails details) {
+        public static final String QUEUED = "queued";
+        public static final String IGNORED = RequestedState.IGNORED.word();
+
         /** The states that the master can give a service, and the two for a service without an entry. */
-        public static final List<String> STATES = List.of(
-                "queued",
-                "ignored",
-                "request_start",
-                "request_start_balance",
-                "started",
-                "request_stop",
-                "stopped",
-                "migrate",
-                "relocate",
-                "freeze",
-                "fence",
-                "recovery",
-                "error");
+        public static final List<String> STATES = Stream.concat(
+                        Stream.of(QUEUED, IGNORED),
+                        Stream.of(ServiceState.values()).map(ServiceState::word))
+                .toList();
 
         /** Creates a service as an earlier release reports it. */
         public Service(String id, String node, String state, String requested, boolean running, String target) {
             this(id, node, state, requested, running, target, null);
+        }
+
+        /** Returns whether the master has given the service one of these states. */
+        public boolean is(ServiceState... known) {
+            return Stream.of(known).anyMatch(each -> each.word().equals(state));
+        }
+
+        /** Returns whether the operator wants the service to run. */
+        public boolean isWanted() {
+            return requested.equals(RequestedState.STARTED.word());
+        }
+
+        /** Returns whether the operator has told HA to leave the service alone. */
+        public boolean isIgnored() {
+            return requested.equals(IGNORED);
+        }
+
+        /** Returns whether the service is wanted, and runs as far as the master knows. */
+        public boolean isBelievedToRun() {
+            return isWanted() && (running || is(ServiceState.FREEZE));
+        }
+
+        /** Returns whether the service stays in the state error until an operator acts. */
+        public boolean needsOperator() {
+            return is(ServiceState.ERROR) && (details == null || !details.retried());
         }
 
         /** Returns the failures that are known. */
@@ -197,16 +229,12 @@ public record HaClusterState(
 
         /** Returns whether the service has reached the requested state. It has not while it starts, stops or moves. */
         public boolean isAsRequested() {
-            return switch (requested) {
-                case "started" -> state.equals("started") && running;
-                case "ignored" -> true;
-                default -> state.equals("stopped");
-            };
+            return isWanted() ? is(ServiceState.STARTED) && running : isIgnored() || is(ServiceState.STOPPED);
         }
 
         /** Returns whether the service has failed or has lost its node. */
         public boolean isInTrouble() {
-            return List.of("error", "fence", "recovery").contains(state);
+            return is(ServiceState.ERROR, ServiceState.FENCE, ServiceState.RECOVERY);
         }
     }
 
@@ -221,7 +249,7 @@ public record HaClusterState(
     /** Returns the services that must act before this one can: its dependents for a stop, and else its prerequisites. */
     public List<String> awaitedBy(Service service) {
         boolean isStopping =
-                service.state().equals("request_stop") || !service.target().isEmpty();
+                service.is(ServiceState.REQUEST_STOP) || !service.target().isEmpty();
         return isStopping
                 ? services.stream()
                         .filter(each -> each.after().contains(service.id()))
@@ -231,8 +259,8 @@ public record HaClusterState(
     }
 
     /** Returns the listed services in a state. */
-    public List<Service> in(String state) {
-        return services.stream().filter(each -> each.state().equals(state)).toList();
+    public List<Service> in(ServiceState state) {
+        return services.stream().filter(each -> each.is(state)).toList();
     }
 
     /** Returns the number of all services, including those that are not listed. */

@@ -45,10 +45,10 @@ public final class HealthFacts {
     }
 
     public static NodeFacts of(NodeFacts all) {
-        Map<String, String> unknown = new TreeMap<>();
+        Map<String, UnknownReason> unknown = new TreeMap<>();
         NodeFacts.ALL_PARTS.stream()
                 .filter(part -> !SHOWN_PARTS.contains(part) || all.unknown().containsKey(part))
-                .forEach(part -> unknown.put(part, HIDDEN));
+                .forEach(part -> unknown.put(part, UnknownReason.of(HIDDEN)));
         return NodeFacts.builder(all.host(), all.takenMs())
                 .nodeId(all.nodeId())
                 .conf(conf(all.conf()))

@@ -60,7 +60,7 @@ public record NodeFacts(
         @Nullable QnetdFacts qnetd,
         @Nullable PreflightFacts preflight,
         List<Acknowledgement> acknowledged,
-        Map<String, String> unknown) {
+        Map<String, UnknownReason> unknown) {
     public static final String RING = "the engine's state";
     public static final String COUNTERS = "the engine's counters";
     public static final String CLIENTS = "the engine's clients";
@@ -120,15 +120,6 @@ public record NodeFacts(
             ACKNOWLEDGEMENTS,
             PVE_CLUSTER);
 
-    /** The reason that is given for a probe that timed out. */
-    public static final String LATE = "no answer in time";
-
-    /** The reason for a probe that did not get its share of CPU time. It is no sign that anything hangs. */
-    public static final String STARVED = LATE + ", because of an overload";
-
-    /** The reason that is given for a corosync whose sockets or buffers a client cannot open. */
-    public static final String REFUSES_CLIENTS = "the process is running, but does not accept connections";
-
     /** Returns a builder for the facts of this host, collected at this time in ms since the epoch. */
     public static NodeFactsBuilder builder(String host, long takenMs) {
         return new NodeFactsBuilder(host, takenMs);
@@ -137,13 +128,14 @@ public record NodeFacts(
     /** Returns the facts of a node about which nothing could be determined. */
     public static NodeFacts unknown(String host, long nowMs, String reason) {
         return builder(host, nowMs)
-                .unknown(new TreeMap<>(ALL_PARTS.stream().collect(Collectors.toMap(part -> part, _ -> reason))))
+                .unknown(new TreeMap<>(
+                        ALL_PARTS.stream().collect(Collectors.toMap(part -> part, _ -> UnknownReason.of(reason)))))
                 .build();
     }
 
     /** Returns whether the probe of this part timed out although it got its share of CPU time. */
     public boolean hasTimedOut(String part) {
-        return LATE.equals(unknown.get(part));
+        return UnknownReason.TIMED_OUT.equals(unknown.get(part));
     }
 
     /** Returns these facts with the result of a preflight. */
@@ -153,12 +145,12 @@ public record NodeFacts(
 
     /** Returns these facts with the reason why the preflight has no result. */
     public NodeFacts withUnknownPreflight(String reason) {
-        Map<String, String> missing = new TreeMap<>(unknown);
-        missing.put(PREFLIGHT, reason);
+        Map<String, UnknownReason> missing = new TreeMap<>(unknown);
+        missing.put(PREFLIGHT, UnknownReason.of(reason));
         return with(null, missing);
     }
 
-    private NodeFacts with(@Nullable PreflightFacts preflight, Map<String, String> unknown) {
+    private NodeFacts with(@Nullable PreflightFacts preflight, Map<String, UnknownReason> unknown) {
         return new NodeFacts(
                 nodeId,
                 host,
@@ -285,7 +277,8 @@ public record NodeFacts(
     /** Returns whether the node is overloaded or, for an older release, whether a high load has cost it facts. */
     public boolean isOverloaded() {
         return machine != null
-                && (machine.isOverloaded() || (machine.mayHaveStarvedProbes() && unknown.containsValue(STARVED)));
+                && (machine.isOverloaded()
+                        || (machine.mayHaveStarvedProbes() && unknown.containsValue(UnknownReason.STARVED)));
     }
 
     /**

@@ -31,7 +31,7 @@ public final class NodeFactsBuilder {
     private @Nullable QnetdFacts qnetd;
     private @Nullable PreflightFacts preflight;
     private List<Acknowledgement> acknowledged = List.of();
-    private Map<String, String> unknown = Map.of();
+    private Map<String, UnknownReason> unknown = Map.of();
 
     NodeFactsBuilder(String host, long takenMs) {
         this.host = host;
@@ -153,7 +153,7 @@ public final class NodeFactsBuilder {
         return this;
     }
 
-    public NodeFactsBuilder unknown(Map<String, String> unknown) {
+    public NodeFactsBuilder unknown(Map<String, UnknownReason> unknown) {
         this.unknown = unknown;
         return this;
     }

@@ -64,6 +64,11 @@ public record NodeQueryResult(
         return facts == null && (failure.startsWith(OF_CLUSTER) || failure.startsWith(CLAIMS_OTHER_CLUSTER));
     }
 
+    /** Returns whether the node, or one way to it, has missed the deadline. */
+    public boolean isLate() {
+        return UnknownReason.of(failure).isLate();
+    }
+
     /** Returns this failure, after a query over ssh has failed too. */
     public NodeQueryResult afterFailedSsh(String why) {
         return new NodeQueryResult(id, name, facts, address, failure + "; " + sshFailure(why), skewMs, unproven, true);

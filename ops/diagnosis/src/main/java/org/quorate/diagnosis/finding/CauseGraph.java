@@ -22,6 +22,7 @@ import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.AffectedComponent.Setting;
+import org.quorate.ha.status.ServiceState;
 
 /**
  * Declares which component of a cluster depends on which, and decides from that which observations are causes and
@@ -180,7 +181,7 @@ final class CauseGraph {
                 .forEach(service -> {
                     long id = overview.id(service.node());
                     needs.addAll(
-                            service.state().equals("fence")
+                            service.is(ServiceState.FENCE)
                                     ? on(id, Part.HA_LRM, Part.HA_FENCING)
                                     : on(id, Part.HA_LRM));
                     overview.state().awaitedBy(service).forEach(other -> needs.add(AffectedComponent.haService(other)));

@@ -1,7 +1,6 @@
 package org.quorate.diagnosis.finding;
 
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -15,7 +14,7 @@ public sealed interface FixStep {
      * @param line shell text, in which whatever a node has reported is quoted
      * @param effects empty if it only reads
      */
-    record Command(FixTool tool, String line, Set<FixEffect> effects) implements FixStep {}
+    record Command(FixTool tool, String line, List<FixEffect> effects) implements FixStep {}
 
     /** A call of systemctl, whose effects follow from the verb. */
     record OfUnits(Systemctl verb, List<String> units, String arguments) implements FixStep {}

@@ -1,7 +1,6 @@
 package org.quorate.diagnosis.finding;
 
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Says which clusters have the program of a command. */
@@ -18,7 +17,7 @@ public enum FixTool {
     STANDALONE;
 
     public FixStep read(String line) {
-        return new FixStep.Command(this, line, Set.of());
+        return new FixStep.Command(this, line, List.of());
     }
 
     public FixStep change(String line, FixEffect... effects) {
@@ -26,6 +25,6 @@ public enum FixTool {
                 this,
                 line,
                 Stream.concat(Stream.of(FixEffect.General.CHANGES), Stream.of(effects))
-                        .collect(Collectors.toUnmodifiableSet()));
+                        .toList());
     }
 }

@@ -18,6 +18,7 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.status.FailureReport;
+import org.quorate.ha.status.ServiceState;
 
 /**
  * The last failure of an HA service on one node, put together from the LRM's report, the HA events and the journal.
@@ -43,7 +44,7 @@ public record HaServiceFailure(String node, long ageMs, int count, String cause,
 
     /** Returns the failures that still count: first those with a cause, then that on its own node, then the newest. */
     public static List<HaServiceFailure> all(HaOverview ha, HaClusterState.Service service) {
-        if (service.state().equals("ignored")) {
+        if (service.state().equals(HaClusterState.Service.IGNORED)) {
             return List.of();
         }
         return ha.state().nodes().stream()
@@ -57,10 +58,10 @@ public record HaServiceFailure(String node, long ageMs, int count, String cause,
 
     /** Returns whether these failures keep the service down, or interrupt it again and again. */
     public static boolean areOngoing(HaOverview ha, HaClusterState.Service service, List<HaServiceFailure> failures) {
-        if (service.state().equals("error")) {
+        if (service.is(ServiceState.ERROR)) {
             return true;
         }
-        if (failures.isEmpty() || !service.requested().equals("started")) {
+        if (failures.isEmpty() || !service.isWanted()) {
             return false;
         }
         if (ha.isRestarting(service)) {
@@ -123,10 +124,10 @@ public record HaServiceFailure(String node, long ageMs, int count, String cause,
         Predicate<String> isSince = kind -> ageMs
                 < ha.ageOfLast(
                         event -> event.kind().equals(kind) && event.service().equals(service.id()));
-        return (service.state().equals("error") || ha.hasAllEvents())
+        return (service.is(ServiceState.ERROR) || ha.hasAllEvents())
                 && isSince.test(HaFacts.Event.SERVICE_CLEANED_UP)
                 && (ageMs < REMEMBERED_MS
-                        || (service.state().equals("error") && isSince.test(HaFacts.Event.SERVICE_STARTED)));
+                        || (service.is(ServiceState.ERROR) && isSince.test(HaFacts.Event.SERVICE_STARTED)));
     }
 
     /** The LRM's status has only the beginning of a long reason, and the event has all of it. */
@@ -216,7 +217,7 @@ public record HaServiceFailure(String node, long ageMs, int count, String cause,
         service.after().stream()
                 .filter(sid -> ha.state()
                         .service(sid)
-                        .filter(first -> first.state().equals("error")
+                        .filter(first -> first.is(ServiceState.ERROR)
                                 && !first.failures().isEmpty())
                         .isPresent())
                 .forEach(sid -> finding.about(AffectedComponent.haService(sid)));

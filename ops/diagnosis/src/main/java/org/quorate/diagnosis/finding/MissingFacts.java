@@ -8,6 +8,7 @@ import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.fact.UnknownReason;
 
 /** Tells a fact that is missing from one that says "nothing", so that it becomes neither a claim nor a command. */
 public final class MissingFacts {
@@ -62,7 +63,7 @@ public final class MissingFacts {
 
     /** Returns whether a probe of the node has timed out. */
     public static boolean hasLateProbe(NodeFacts facts) {
-        return facts.unknown().values().stream().anyMatch(reason -> reason.contains(NodeFacts.LATE));
+        return facts.unknown().values().stream().anyMatch(UnknownReason::isLate);
     }
 
     /** Returns whether enough is known to act on the daemons of a node. A corosync that is known to hang cannot answer. */
@@ -86,6 +87,7 @@ public final class MissingFacts {
     }
 
     static boolean isLate(RespondingNode node, String part) {
-        return node.facts().unknown().getOrDefault(part, "").contains(NodeFacts.LATE);
+        UnknownReason reason = node.facts().unknown().get(part);
+        return reason != null && reason.isLate();
     }
 }

@@ -13,6 +13,7 @@ import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.ha.ResourceOption;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.status.ServiceState;
 
 /** Verifies that an HA service is in its requested state, and runs where the master says. It knows no causes. */
 public final class HaServiceVerification {
@@ -38,13 +39,11 @@ public final class HaServiceVerification {
     /** Returns nothing for a state that has a check of its own, and for the facts of an earlier release. */
     public static Optional<Deviation> deviation(HaOverview ha, HaClusterState.Service service) {
         HaServiceDetails details = service.details();
-        if (details == null
-                || service.requested().equals("ignored")
-                || service.state().matches("error|recovery")) {
+        if (details == null || service.isIgnored() || service.state().matches("error|recovery")) {
             return Optional.empty();
         }
         String node = ha.title(service.node());
-        boolean isWanted = service.requested().equals("started");
+        boolean isWanted = service.isWanted();
         if (!details.awaitedNodes().isEmpty()) {
             return after(
                     ha.quietMs(service),
@@ -52,8 +51,8 @@ public final class HaServiceVerification {
                     "is not placed until " + TextFormatting.all(details.awaitedNodes())
                             + " can say whether it runs there");
         }
-        if (service.state().equals("fence") || (!service.node().isEmpty() && ha.isAbsent(service.node()))) {
-            String remedy = service.state().equals("freeze")
+        if (service.is(ServiceState.FENCE) || (!service.node().isEmpty() && ha.isAbsent(service.node()))) {
+            String remedy = service.is(ServiceState.FREEZE)
                     ? ", and stays unmanaged until that node is back, or is powered off and 'ha-manager confirm-off' says so"
                     : "";
             return isWanted
@@ -84,9 +83,7 @@ public final class HaServiceVerification {
                     "has been " + (instance.state().equals("activating") ? "starting" : "stopping") + " on " + node
                             + " for " + TextFormatting.duration(instance.ageMs()) + instance.quoteLastLine());
         }
-        boolean shouldRun = service.requested().equals("started")
-                && (service.running() || service.state().equals("freeze"));
-        if (!shouldRun || !instance.isDown()) {
+        if (!service.isBelievedToRun() || !instance.isDown()) {
             return Optional.empty();
         }
         boolean isUnwatched = ha.state().isDisarmed() || ha.isManagerStopped(service.node());
@@ -121,10 +118,10 @@ public final class HaServiceVerification {
                     "has not been taken over by the master"
                             + (ServiceIds.isHostService(service.id()) ? "" : "; check that the guest exists"));
         }
-        if (service.state().equals("freeze")) {
+        if (service.is(ServiceState.FREEZE)) {
             return after(quietMs, service, "is not managed until the HA manager on " + node + " is back");
         }
-        if (!service.requested().equals("started")) {
+        if (!service.isWanted()) {
             String error = ha.local(service.node())
                     .instance(service.id())
                     .map(HaServiceVerification::errorOf)

@@ -15,6 +15,7 @@ import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.MissingFacts;
@@ -99,7 +100,7 @@ public final class NodeVerification {
 
     private void verifyMembership() {
         RingFacts ring = facts.ring();
-        if (NodeFacts.REFUSES_CLIENTS.equals(facts.unknown().get(NodeFacts.RING))) {
+        if (UnknownReason.REFUSES_CLIENTS.equals(facts.unknown().get(NodeFacts.RING))) {
             fails(
                     Severity.FAILURE,
                     "corosync on " + node + " is running, but no client can connect to it",

@@ -25,6 +25,7 @@ import org.quorate.diagnosis.fact.LoggedEvent.Kind;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.finding.Severity;
 
 /**
@@ -139,6 +140,7 @@ public final class ClusterTimeline {
                                     NodeFacts.HA_HISTORY)
                             .map(nodeQueryResult.facts().unknown()::get)
                             .filter(Objects::nonNull)
+                            .map(UnknownReason::text)
                             .findFirst()
                             .orElse(null);
             if (why != null) {

@@ -22,6 +22,8 @@ import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.PreflightFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
+import org.quorate.ha.status.LrmMode;
 
 /** Combines the manager's placements with what each node has found out about the services. */
 final class FailoverForecast {
@@ -51,8 +53,7 @@ final class FailoverForecast {
     /** Returns the failovers of the services that are meant to run, and are assigned to this node. */
     List<Failover> from(String lost) {
         List<HaClusterState.Service> services = ha.state().services().stream()
-                .filter(service ->
-                        service.node().equals(lost) && service.requested().equals("started"))
+                .filter(service -> service.node().equals(lost) && service.isWanted())
                 .sorted(Comparator.comparing(HaClusterState.Service::id))
                 .toList();
         Map<String, Long> arrivingKib = new HashMap<>();
@@ -66,8 +67,8 @@ final class FailoverForecast {
     }
 
     Map<String, List<Obstacle>> to(String node, Collection<String> sids) {
-        Predicate<HaClusterState.Service> arrives = service ->
-                service.requested().equals("started") && !service.node().equals(node);
+        Predicate<HaClusterState.Service> arrives =
+                service -> service.isWanted() && !service.node().equals(node);
         long arrivingKib = sids.stream()
                 .flatMap(sid -> ha.state().service(sid).stream())
                 .filter(arrives)
@@ -227,7 +228,7 @@ final class FailoverForecast {
         }
         return ha.state()
                 .node(name)
-                .filter(node -> node.maintenance() || node.mode().equals("maintenance"))
+                .filter(node -> node.maintenance() || node.hasMode(LrmMode.MAINTENANCE))
                 .map(_ -> name + " is in maintenance");
     }
 
@@ -241,7 +242,8 @@ final class FailoverForecast {
                 .findFirst()
                 .or(() -> Optional.of("the LRM does not report").filter(_ -> !ha.hasLiveLrm(node)))
                 .or(() -> Optional.of("the LRM has the mode " + node.mode())
-                        .filter(_ -> !node.mode().matches("active|disarm|maintenance")))
+                        .filter(_ -> Stream.of(LrmMode.ACTIVE, LrmMode.DISARM, LrmMode.MAINTENANCE)
+                                .noneMatch(node::hasMode)))
                 .map(text -> Obstacle.on(node.name(), Obstacle.Kind.MANAGER, text))
                 .or(() -> facts.map(NodeFacts::ha)
                         .map(HaFacts::watchdogProblem)
@@ -306,9 +308,9 @@ final class FailoverForecast {
         NodeFacts facts = nodes.get(node);
         String reason = facts == null
                 ? ha.cluster().answer(ha.id(node)).map(NodeQueryResult::failure).orElse("it is not in the node list")
-                : facts.unknown()
-                        .getOrDefault(
-                                NodeFacts.PREFLIGHT,
+                : Optional.ofNullable(facts.unknown().get(NodeFacts.PREFLIGHT))
+                        .map(UnknownReason::text)
+                        .orElse(
                                 PreflightFacts.areUnsupportedBy(facts)
                                         ? "its release " + facts.version() + " cannot do that"
                                         : "it has not read the current HA files");

@@ -48,7 +48,7 @@ public record Preflight(List<NodeLoss> losses, List<Obstacle> obstacles) {
                 .toList();
         List<Obstacle> obstacles = new ArrayList<>();
         for (HaClusterState.Service service : ha.state().services()) {
-            if (service.requested().equals("started") && !ha.isMember(service.node())) {
+            if (service.isWanted() && !ha.isMember(service.node())) {
                 obstacles.add(new Obstacle(
                         Obstacle.Kind.UNKNOWN,
                         service.node(),

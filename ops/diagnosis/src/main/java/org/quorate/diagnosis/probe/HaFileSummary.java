@@ -245,7 +245,7 @@ final class HaFileSummary {
                 ? new HaClusterState.Service(
                         resource.sid(),
                         "",
-                        resource.isManaged() ? "queued" : "ignored",
+                        resource.isManaged() ? HaClusterState.Service.QUEUED : HaClusterState.Service.IGNORED,
                         requested,
                         false,
                         "",

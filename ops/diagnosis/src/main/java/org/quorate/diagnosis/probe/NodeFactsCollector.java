@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.PreflightFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 
 /**
  * Collects the facts of one node. It is thread-safe, and concurrent callers share one run of the probes. The HA
@@ -172,7 +173,7 @@ public final class NodeFactsCollector {
             return run.deadline.less(-ASSEMBLY.toMillis()).limitedTo(limit).await(run.facts, meanwhile);
         } catch (IOException failed) {
             String reason = String.valueOf(failed.getMessage());
-            return reason.equals(NodeFacts.STARVED)
+            return UnknownReason.of(reason).equals(UnknownReason.STARVED)
                     ? run.runner.soFar()
                     : NodeFacts.unknown(nodePaths.nodeName(), System.currentTimeMillis(), reason);
         }

@@ -60,8 +60,7 @@ final class PreflightPass {
 
     PreflightFacts run() throws IOException {
         List<HaClusterState.Service> services = state.services().stream()
-                .filter(service ->
-                        service.requested().equals("started") && !service.node().isEmpty())
+                .filter(service -> service.isWanted() && !service.node().isEmpty())
                 .toList();
         readGuestFiles(services);
         ConfigurationReader reader = new ConfigurationReader(this::text, _ -> {});

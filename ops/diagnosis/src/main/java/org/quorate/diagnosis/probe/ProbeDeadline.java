@@ -13,7 +13,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.host.PeerClient;
 
 /**
@@ -139,7 +139,7 @@ public final class ProbeDeadline implements PeerClient.Deadline {
     /** Returns the failure of a wait that this deadline has ended. Its message says whether the budget was used up. */
     @Override
     public DeadlineExceededException exceeded() {
-        return new DeadlineExceededException(budgetLeftNanos() < MS ? NodeFacts.LATE : NodeFacts.STARVED);
+        return new DeadlineExceededException(budgetLeftNanos() < MS ? UnknownReason.TIMED_OUT : UnknownReason.STARVED);
     }
 
     private long expectedNanos() {
@@ -217,11 +217,11 @@ public final class ProbeDeadline implements PeerClient.Deadline {
     /** Signals that the deadline passed before the work finished. */
     public static final class DeadlineExceededException extends IOException {
         DeadlineExceededException() {
-            this(NodeFacts.LATE);
+            this(UnknownReason.TIMED_OUT);
         }
 
-        private DeadlineExceededException(String reason) {
-            super(reason);
+        private DeadlineExceededException(UnknownReason reason) {
+            super(reason.text());
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
-import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 
 /**
  * Runs probes in parallel. A probe that hangs is not started again until it has returned, so that threads do not pile
@@ -19,7 +19,7 @@ import org.quorate.diagnosis.fact.NodeFacts;
  */
 final class ProbeExecutor {
     private final Map<String, Future<?>> running = new ConcurrentHashMap<>();
-    private final Map<String, String> unknown = new TreeMap<>();
+    private final Map<String, UnknownReason> unknown = new TreeMap<>();
 
     private volatile Runnable onResult = () -> {};
 
@@ -39,7 +39,7 @@ final class ProbeExecutor {
             try {
                 return probeDeadline.await(answer);
             } catch (IOException failed) {
-                unknown.put(what, String.valueOf(failed.getMessage()));
+                unknown.put(what, UnknownReason.of(String.valueOf(failed.getMessage())));
                 return null;
             }
         }
@@ -67,7 +67,7 @@ final class ProbeExecutor {
         }
 
         /** Returns the result if the probe has already succeeded, and then removes its key from {@code missing}. */
-        Optional<T> takeIfDone(Map<String, String> missing) {
+        Optional<T> takeIfDone(Map<String, UnknownReason> missing) {
             if (answer.state() != Future.State.SUCCESS) {
                 return Optional.empty();
             }
@@ -106,14 +106,14 @@ final class ProbeExecutor {
     }
 
     /** Records something as unknown, unless a reason is already recorded for it. */
-    void note(String what, String reason) {
+    void note(String what, UnknownReason reason) {
         unknown.putIfAbsent(what, reason);
     }
 
     /** Records the dependent probes as unknown if their input has been recorded as late. */
     void noteIfLate(String input, String... dependents) {
-        if (NodeFacts.LATE.equals(unknown.get(input))) {
-            List.of(dependents).forEach(what -> note(what, NodeFacts.LATE));
+        if (UnknownReason.TIMED_OUT.equals(unknown.get(input))) {
+            List.of(dependents).forEach(what -> note(what, UnknownReason.TIMED_OUT));
         }
     }
 
@@ -123,8 +123,8 @@ final class ProbeExecutor {
     }
 
     /** Returns and clears everything that has been recorded as unknown since the last call. */
-    Map<String, String> takeUnknown() {
-        Map<String, String> all = new TreeMap<>(unknown);
+    Map<String, UnknownReason> takeUnknown() {
+        Map<String, UnknownReason> all = new TreeMap<>(unknown);
         unknown.clear();
         return all;
     }

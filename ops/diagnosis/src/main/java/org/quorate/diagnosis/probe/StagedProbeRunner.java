@@ -34,6 +34,7 @@ import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.RunQueueFacts;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.history.CodedLogLine;
 import org.quorate.diagnosis.history.LogEventExtractor;
 import org.quorate.diagnosis.probe.ProbeExecutor.PendingProbe;
@@ -169,8 +170,8 @@ final class StagedProbeRunner {
 
     /** Returns the main facts that are known by now, and lists all others as unknown. Any thread may call it. */
     NodeFacts soFar() {
-        Map<String, String> unknown = new TreeMap<>();
-        NodeFacts.ALL_PARTS.forEach(part -> unknown.put(part, NodeFacts.STARVED));
+        Map<String, UnknownReason> unknown = new TreeMap<>();
+        NodeFacts.ALL_PARTS.forEach(part -> unknown.put(part, UnknownReason.STARVED));
         NodeFactsBuilder facts = NodeFacts.builder(nodePaths.nodeName(), System.currentTimeMillis())
                 .version(ProductVersion.current());
         FirstStage first = startedFirst;
@@ -335,7 +336,7 @@ final class StagedProbeRunner {
         Setup setup = second.setup();
         Optional<RingProbe.Reading> running = first.ring().or(Optional.empty(), early);
         if (running.isEmpty() && setup.runsEngine()) {
-            probeExecutor.note(NodeFacts.RING, NodeFacts.REFUSES_CLIENTS);
+            probeExecutor.note(NodeFacts.RING, UnknownReason.REFUSES_CLIENTS);
         }
         RingFacts ring = running.map(RingProbe.Reading::ring).orElse(null);
         List<PingResult> echoes = second.echoes().or(List.of(), early);

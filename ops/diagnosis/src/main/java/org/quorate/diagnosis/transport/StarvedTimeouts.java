@@ -8,6 +8,7 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.PortFacts;
 import org.quorate.diagnosis.fact.QdeviceFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.probe.FactsJson;
 
 /**
@@ -28,12 +29,14 @@ final class StarvedTimeouts {
         }
         ObjectNode root = (ObjectNode) json;
         ObjectNode unknown = root.putObject("unknown");
-        facts.unknown().forEach((part, why) -> unknown.put(part, why.equals(NodeFacts.LATE) ? NodeFacts.STARVED : why));
+        facts.unknown()
+                .forEach((part, why) ->
+                        unknown.put(part, (facts.hasTimedOut(part) ? UnknownReason.STARVED : why).text()));
         if (facts.tree() != null && facts.tree().state() == PmxcfsFacts.State.SILENT) {
             forget(root, "tree", NodeFacts.TREE);
         }
         if (unknown.has(NodeFacts.TREE)) {
-            unknown.put(NodeFacts.HA_FILES, NodeFacts.STARVED);
+            unknown.put(NodeFacts.HA_FILES, UnknownReason.STARVED.text());
         }
         if (facts.device() != null && facts.device().daemon() == QdeviceFacts.Daemon.SILENT) {
             forget(root, "device", NodeFacts.DEVICE);
@@ -55,6 +58,6 @@ final class StarvedTimeouts {
 
     private static void forget(ObjectNode root, String member, String part) {
         root.putNull(member);
-        root.withObjectProperty("unknown").put(part, NodeFacts.STARVED);
+        root.withObjectProperty("unknown").put(part, UnknownReason.STARVED.text());
     }
 }

@@ -39,6 +39,7 @@ import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -268,7 +269,7 @@ public final class FakeClusterFacts {
     }
 
     public FakeClusterFacts late(long id) {
-        return set(id, "/ring", null).set(id, "/unknown", Map.of(NodeFacts.RING, NodeFacts.LATE));
+        return set(id, "/ring", null).set(id, "/unknown", Map.of(NodeFacts.RING, UnknownReason.TIMED_OUT));
     }
 
     /** Makes the node unreachable for queries. */

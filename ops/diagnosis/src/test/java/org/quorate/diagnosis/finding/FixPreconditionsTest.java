@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.check.FakeMounts;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 
 class FixPreconditionsTest {
     private static final FixStep RESTART = Systemctl.RESTART.of("corosync").on(2);
@@ -76,7 +77,8 @@ class FixPreconditionsTest {
 
     @Test
     void nothingIsRestartedWhileTheHaServicesAreUnknown() {
-        FakeClusterFacts cluster = FakeMounts.cluster().all("/unknown", Map.of(NodeFacts.HA_FILES, NodeFacts.STARVED));
+        FakeClusterFacts cluster =
+                FakeMounts.cluster().all("/unknown", Map.of(NodeFacts.HA_FILES, UnknownReason.STARVED));
 
         assertWithheld(cluster, 2, RESTART, "--timeout");
         assertThat(FakeFix.finding(cluster, 1, change("ip link set dev eth1 up"))

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.PreflightFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.transport.RealClusterFactsCollector;
 
 class NodeFactsCollectorTest {
@@ -30,7 +31,7 @@ class NodeFactsCollectorTest {
         assertThat(collector
                         .gather(Duration.ofMinutes(1), Duration.ofMillis(50), false)
                         .unknown())
-                .containsEntry(NodeFacts.PROGRAMS, NodeFacts.STARVED)
+                .containsEntry(NodeFacts.PROGRAMS, UnknownReason.STARVED)
                 .containsKeys(NodeFacts.HISTORY, NodeFacts.HA_FILES, NodeFacts.PINGS);
         pids.complete(Map.of());
         assertThat(collector.gather(Duration.ofMinutes(1)).unknown()).isEmpty();
@@ -85,7 +86,8 @@ class NodeFactsCollectorTest {
         SlowNode slow = new SlowNode(node, Duration.ofSeconds(20));
         var _ = slow.pids.completeOnTimeout(Map.of(), 3, TimeUnit.SECONDS);
 
-        assertThat(slow.collector.gatherForMetrics().unknown()).containsEntry(NodeFacts.PROGRAMS, NodeFacts.STARVED);
+        assertThat(slow.collector.gatherForMetrics().unknown())
+                .containsEntry(NodeFacts.PROGRAMS, UnknownReason.STARVED);
 
         slow.pids.complete(Map.of());
         assertThat(slow.collector.gather(Duration.ofMinutes(1)).unknown()).isEmpty();

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 
 class ProbeDeadlineTest {
     private long nowMs;
@@ -24,7 +24,7 @@ class ProbeDeadlineTest {
     @Test
     void onAnIdleMachineItEndsWithItsBudget() {
         assertThat(endMs(deadline)).isEqualTo(4000);
-        assertThat(deadline.exceeded()).hasMessage(NodeFacts.LATE);
+        assertThat(deadline.exceeded()).hasMessage(UnknownReason.TIMED_OUT.text());
     }
 
     @Test
@@ -33,14 +33,14 @@ class ProbeDeadlineTest {
         assertThat(endMs(deadline.less(2000))).isBetween(19_000L, 20_000L);
         slowdown = 1;
         assertThat(endMs(deadline)).isBetween(21_000L, 22_000L);
-        assertThat(deadline.exceeded()).hasMessage(NodeFacts.LATE);
+        assertThat(deadline.exceeded()).hasMessage(UnknownReason.TIMED_OUT.text());
     }
 
     @Test
     void theLimitEndsTheWaitWithoutSayingThatAnythingHangs() {
         slowdown = 50;
         assertThat(endMs(deadline)).isEqualTo(60_000);
-        assertThat(deadline.exceeded()).hasMessage(NodeFacts.STARVED);
+        assertThat(deadline.exceeded()).hasMessage(UnknownReason.STARVED.text());
     }
 
     @Test

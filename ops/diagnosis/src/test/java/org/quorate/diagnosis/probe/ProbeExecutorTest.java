@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 
 class ProbeExecutorTest {
     @Test
@@ -26,7 +27,7 @@ class ProbeExecutorTest {
                 .isNull();
         assertThat(probeExecutor.ask("the disk", () -> 7).orNull(ProbeDeadline.of(Duration.ofMinutes(1))))
                 .isNull();
-        assertThat(probeExecutor.takeUnknown()).containsExactly(Map.entry("the disk", NodeFacts.LATE));
+        assertThat(probeExecutor.takeUnknown()).containsExactly(Map.entry("the disk", UnknownReason.TIMED_OUT));
         end.countDown();
     }
 
@@ -69,7 +70,7 @@ class ProbeExecutorTest {
     @Test
     void whatDependsOnALateProbeIsUnknownToo() {
         ProbeExecutor probeExecutor = new ProbeExecutor();
-        probeExecutor.note(NodeFacts.TREE, NodeFacts.LATE);
+        probeExecutor.note(NodeFacts.TREE, UnknownReason.TIMED_OUT);
         probeExecutor.noteIfLate(NodeFacts.TREE, NodeFacts.HA_FILES);
         probeExecutor.noteIfLate(NodeFacts.CONF, NodeFacts.PINGS);
         assertThat(probeExecutor.takeUnknown()).containsOnlyKeys(NodeFacts.TREE, NodeFacts.HA_FILES);

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RunQueueFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.probe.FactsJson;
 
 class StarvedTimeoutsTest {
@@ -26,7 +27,7 @@ class StarvedTimeoutsTest {
         assertThat(facts.echoes()).isEmpty();
         assertThat(facts.unknown())
                 .containsKeys(NodeFacts.TREE, NodeFacts.HA_FILES, NodeFacts.PINGS)
-                .containsEntry(NodeFacts.RING, NodeFacts.STARVED);
+                .containsEntry(NodeFacts.RING, UnknownReason.STARVED);
         assertThat(facts.isOverloaded()).isTrue();
     }
 

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.ha.HaException;
+import org.quorate.ha.Keyword;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.plan.FixedClusterView;
 import org.quorate.ha.plan.Forecast;
@@ -105,13 +106,16 @@ public final class DryRunForecast {
         }
         boolean moves = !change.fromNode().isEmpty() && !change.fromNode().equals(change.toNode());
         String move = "move from " + change.fromNode() + " to " + change.toNode();
-        return switch (change.toState()) {
-            case "started" ->
-                moves ? move : (change.fromState().equals("started") ? "keep on " : "start on ") + change.toNode();
-            case "stopped" -> moves ? move + ", stopped" : "stop on " + change.toNode();
-            case "freeze" -> "leave unmanaged on " + change.toNode();
-            case "recovery" -> "find no node on which to recover it";
-            default -> "wait in the state " + change.toState() + " on " + change.toNode();
+        return switch (Keyword.find(ServiceState.class, change.toState()).orElse(null)) {
+            case STARTED ->
+                moves
+                        ? move
+                        : (change.fromState().equals(ServiceState.STARTED.word()) ? "keep on " : "start on ")
+                                + change.toNode();
+            case STOPPED -> moves ? move + ", stopped" : "stop on " + change.toNode();
+            case FREEZE -> "leave unmanaged on " + change.toNode();
+            case RECOVERY -> "find no node on which to recover it";
+            case null, default -> "wait in the state " + change.toState() + " on " + change.toNode();
         };
     }
 

@@ -13,6 +13,7 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.ResourceOption;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.PropertyValues;
+import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.ResourceSecrets;
 import org.quorate.ha.config.Resources;
@@ -248,10 +249,10 @@ record ResourceOperations(HaFiles files, HaHost host) {
             throw new HaException("HA group '" + parameters.text("group") + "' does not exist");
         }
         new ServiceChecks(files, host).checkProperties(sid, parameters);
-        if (!parameters.text("state").equals("disabled")) {
+        if (!parameters.text("state").equals(RequestedState.DISABLED.word())) {
             files.requireNotInError(sid);
         }
-        if (parameters.text("state").equals("ignored")) {
+        if (parameters.text("state").equals(RequestedState.IGNORED.word())) {
             files.requireReleasable(sid::equals);
         }
         if (!files.isRoot && ServiceIds.isAddress(sid)) {

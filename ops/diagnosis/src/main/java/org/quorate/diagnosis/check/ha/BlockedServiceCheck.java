@@ -17,6 +17,7 @@ import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.health.HaServiceVerification;
+import org.quorate.ha.status.NodeState;
 
 /** Reports services that the configuration keeps from starting or moving. */
 public final class BlockedServiceCheck extends HealthCheck {
@@ -40,7 +41,7 @@ public final class BlockedServiceCheck extends HealthCheck {
 
     private static void examine(DoctorCheckContext exam, HaOverview ha) {
         for (Service service : ha.state().services()) {
-            if (!service.requested().equals("started")) {
+            if (!service.isWanted()) {
                 continue;
             }
             // While a prerequisite is still stopping, the master counts the services after it as running.
@@ -72,7 +73,7 @@ public final class BlockedServiceCheck extends HealthCheck {
             if (first == null ? areAllListed : needs(ha, sid, service.id(), new HashSet<>())) {
                 waits.apply(first == null ? "is not an HA service" : "waits for it in turn")
                         .suggestFix("Correct the option with 'quorate ha-manager set'.");
-            } else if (first != null && !first.requested().equals("started")) {
+            } else if (first != null && !first.isWanted()) {
                 waits.apply("is set to " + first.requested())
                         .suggestFix(
                                 "Start " + sid + ", or set " + service.id() + " to stopped too.",
@@ -96,11 +97,11 @@ public final class BlockedServiceCheck extends HealthCheck {
         // The master orders no move until the node has answered the request, which takes a round.
         boolean isInMaintenance = ha.state()
                 .node(service.node())
-                .filter(node -> node.maintenance() && node.state().equals("maintenance"))
+                .filter(node -> node.maintenance() && node.is(NodeState.MAINTENANCE))
                 .isPresent();
         boolean hasNoNode = rules.stream().anyMatch(rule -> rule.forbids(service.node()))
                 && ha.state().nodes().stream()
-                        .noneMatch(node -> node.state().equals("online")
+                        .noneMatch(node -> node.is(NodeState.ONLINE)
                                 && rules.stream().noneMatch(rule -> rule.forbids(node.name())));
         if (service.details() == null
                 || !ha.isMember(service.node())

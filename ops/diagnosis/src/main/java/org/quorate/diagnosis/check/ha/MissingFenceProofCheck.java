@@ -10,6 +10,7 @@ import org.quorate.diagnosis.finding.FixCommandBuilder;
 import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.ha.status.ServiceState;
 
 /** Reports lost nodes whose services the master recovers only after an operator has confirmed that the node is off. */
 public final class MissingFenceProofCheck extends HealthCheck {
@@ -36,7 +37,7 @@ public final class MissingFenceProofCheck extends HealthCheck {
                 continue;
             }
             long id = ha.id(node.name());
-            List<HaClusterState.Service> waiting = ha.state().in("fence").stream()
+            List<HaClusterState.Service> waiting = ha.state().in(ServiceState.FENCE).stream()
                     .filter(service -> service.node().equals(node.name()))
                     .toList();
             boolean answers = exam.cluster().node(id).isPresent();

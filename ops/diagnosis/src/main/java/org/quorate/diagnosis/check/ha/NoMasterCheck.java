@@ -33,7 +33,7 @@ public final class NoMasterCheck extends HealthCheck {
 
     private static void examine(DoctorCheckContext exam, HaOverview ha) {
         HaClusterState state = ha.state();
-        boolean managesNothing = state.serviceCount() == state.states().getOrDefault("ignored", 0);
+        boolean managesNothing = state.serviceCount() == state.states().getOrDefault(HaClusterState.Service.IGNORED, 0);
         if (ha.hasLiveMaster() || managesNothing || ha.mayBeStarting(ha.source().name())) {
             return;
         }

@@ -10,6 +10,7 @@ import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.health.HaServiceVerification;
+import org.quorate.ha.status.ServiceState;
 
 /** Reports services of a fenced node that no other node may take. */
 public final class NoRecoveryNodeCheck extends HealthCheck {
@@ -29,7 +30,7 @@ public final class NoRecoveryNodeCheck extends HealthCheck {
 
     private static void examine(DoctorCheckContext exam, HaOverview ha) {
         // With a recovery node, a service leaves this state in the round in which it enters it.
-        List<HaClusterState.Service> stranded = ha.state().in("recovery");
+        List<HaClusterState.Service> stranded = ha.state().in(ServiceState.RECOVERY);
         if (!stranded.isEmpty()) {
             List<String> limits = HaServiceVerification.limits(ha, stranded.getFirst());
             exam.report(

@@ -3,7 +3,6 @@ package org.quorate.diagnosis.check.ha;
 import java.util.List;
 import org.quorate.diagnosis.fact.HaClusterState.Service;
 import org.quorate.diagnosis.fact.HaOverview;
-import org.quorate.diagnosis.fact.HaServiceDetails;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -67,8 +66,7 @@ public final class ServiceErrorCheck extends HealthCheck {
 
     private static String advice(Service service) {
         String word = HaFixCommands.word(service);
-        HaServiceDetails details = service.details();
-        if (!service.state().equals("error") || (details != null && details.retried())) {
+        if (!service.needsOperator()) {
             return "Fix the cause on each node. HA tries again by itself, or at once after 'quorate ha-manager cleanup "
                     + word + "'.";
         }

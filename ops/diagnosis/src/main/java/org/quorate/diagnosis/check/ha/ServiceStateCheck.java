@@ -13,6 +13,7 @@ import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.health.HaServiceVerification;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.status.ServiceState;
 
 /** Reports each service that fails its verification. */
 public final class ServiceStateCheck extends HealthCheck {
@@ -62,7 +63,7 @@ public final class ServiceStateCheck extends HealthCheck {
                 && ha.local(service.node())
                         .instance(service.id())
                         .filter(instance -> instance.isChanging()
-                                || (service.state().equals("request_stop")
+                                || (service.is(ServiceState.REQUEST_STOP)
                                         && instance.state().equals("failed")))
                         .isPresent();
         AffectedComponent component = AffectedComponent.haService(service.id());

@@ -13,6 +13,7 @@ import org.quorate.diagnosis.finding.FixTool;
 import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.ha.status.NodeState;
 
 /** Reports services and nodes that an operator has taken out of HA. */
 public final class SuspendedHaCheck extends HealthCheck {
@@ -34,7 +35,7 @@ public final class SuspendedHaCheck extends HealthCheck {
 
     private static void examine(DoctorCheckContext exam, HaOverview ha) {
         ha.state().services().stream()
-                .filter(service -> service.requested().equals("ignored"))
+                .filter(service -> service.isIgnored())
                 .forEach(service -> reportIgnored(exam, ha, service));
         ha.state().nodes().stream()
                 .filter(node -> node.maintenance() && ha.isMember(node.name()))
@@ -68,7 +69,7 @@ public final class SuspendedHaCheck extends HealthCheck {
         boolean isKnown = ageMs != Long.MAX_VALUE
                 && ha.state()
                         .node(node)
-                        .filter(each -> each.state().equals("maintenance"))
+                        .filter(each -> each.is(NodeState.MAINTENANCE))
                         .isPresent();
         exam.report(
                         isKnown && ageMs >= MAINTENANCE_MS ? Severity.WARNING : Severity.NOTE,

@@ -10,6 +10,7 @@ import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.ha.status.ServiceState;
 
 /** Reports services that have stayed in the state {@code freeze} for longer than a restart takes. */
 public final class UnmanagedServiceCheck extends HealthCheck {
@@ -33,7 +34,7 @@ public final class UnmanagedServiceCheck extends HealthCheck {
             return;
         }
         for (HaClusterState.Node node : ha.state().nodes()) {
-            List<HaClusterState.Service> unmanaged = ha.state().in("freeze").stream()
+            List<HaClusterState.Service> unmanaged = ha.state().in(ServiceState.FREEZE).stream()
                     .filter(service -> service.node().equals(node.name()))
                     .toList();
             long ageMs = ha.ageMs(node.name(), node.lrmMs());

@@ -1,6 +1,5 @@
 package org.quorate.diagnosis.check.node;
 
-import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
@@ -26,8 +25,7 @@ public final class NodeQueryFailedCheck extends HealthCheck {
         for (NodeQueryResult nodeQueryResult : exam.cluster().answers()) {
             long id = nodeQueryResult.id();
             boolean isExcused = nodeQueryResult.failure().equals(NodeQueryResult.NOT_QUERIED)
-                    || (!exam.everyNodeMustAnswer()
-                            && (nodeQueryResult.failure().contains(NodeFacts.LATE) || nodeQueryResult.unproven()));
+                    || (!exam.everyNodeMustAnswer() && (nodeQueryResult.isLate() || nodeQueryResult.unproven()));
             if (nodeQueryResult.facts() == null && !isExcused) {
                 long own = exam.cluster().own().id();
                 if (exam.isOut(own)) {
@@ -44,7 +42,7 @@ public final class NodeQueryFailedCheck extends HealthCheck {
                     finding.suggestFix(
                             "Log in on that node, and run 'quorate doctor' as root. It may have another authkey,"
                                     + " or another program may answer on its port.");
-                } else if (nodeQueryResult.failure().contains(NodeFacts.LATE)) {
+                } else if (nodeQueryResult.isLate()) {
                     // A service that has just started, on that node or on this one, can miss the deadline.
                     finding.suggestFix(
                             "Run the doctor again, because a busy or restarted node answers late."

@@ -29,6 +29,7 @@ class QdeviceStoppedCheckTest {
     void notInstalled() {
         cluster.cut(0, Outcome.ANSWERED, 2)
                 .facts
+                .set(2, "/units", List.of())
                 .set(2, "/device/daemon", "NOT_INSTALLED")
                 .set(2, "/device/servers/0/session", null)
                 .set(2, "/ring/votes/flags", List.of("quorate"));

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.preflight.Readiness;
@@ -48,7 +49,7 @@ class EarlierStartFailureCheckTest {
     void withoutTheEventsOfTheMasterOrTheStandbyTheAnswerIsUnknown(int node) {
         FakeClusterFacts cluster = withMastersEvent(4, HaFacts.Event.SERVICE_STARTED, "pvhp2")
                 .set(node, "/ha/events", List.of())
-                .set(node, "/unknown", Map.of(NodeFacts.HA_HISTORY, NodeFacts.LATE));
+                .set(node, "/unknown", Map.of(NodeFacts.HA_HISTORY, UnknownReason.TIMED_OUT));
         assertThat(FakePreflight.forecast(cluster).readiness()).isEqualTo(Readiness.UNKNOWN);
     }
 }

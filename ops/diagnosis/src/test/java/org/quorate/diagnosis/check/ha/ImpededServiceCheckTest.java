@@ -14,6 +14,7 @@ import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.HaLocalFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.finding.Severity;
 
 class ImpededServiceCheckTest {
@@ -29,7 +30,7 @@ class ImpededServiceCheckTest {
         assertThat(cluster.first(new ImpededServiceCheck(), Severity.FAILURE).command())
                 .endsWith("'systemctl thaw web.service'");
         assertThat(impeded("frozen", "web.service")
-                        .set(3, "/unknown", Map.of(NodeFacts.HA_HISTORY, NodeFacts.LATE))
+                        .set(3, "/unknown", Map.of(NodeFacts.HA_HISTORY, UnknownReason.TIMED_OUT))
                         .first(new ImpededServiceCheck(), Severity.FAILURE)
                         .command())
                 .isEmpty();

@@ -18,6 +18,7 @@ import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.HaLocalFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -41,7 +42,7 @@ class ServiceStateCheckTest {
         FakeClusterFacts cluster = with(service(WEB, true));
         assertSilent(cluster);
         assertThat(with(service(WEB, true))
-                        .set(3, "/unknown", Map.of(NodeFacts.HA_UNITS, NodeFacts.LATE))
+                        .set(3, "/unknown", Map.of(NodeFacts.HA_UNITS, UnknownReason.TIMED_OUT))
                         .report()
                         .status())
                 .isEqualTo(DoctorReport.Status.UNKNOWN);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.finding.Severity;
 
 class UntestedFailoverCheckTest {
@@ -26,7 +27,7 @@ class UntestedFailoverCheckTest {
         FakeClusterFacts cluster = ready().set(2, "/preflight", null);
         assertThat(cluster.first(new UntestedFailoverCheck(), Severity.NOTE).headline())
                 .contains("pvhp2");
-        cluster.set(2, "/unknown", Map.of(NodeFacts.PREFLIGHT, NodeFacts.LATE));
+        cluster.set(2, "/unknown", Map.of(NodeFacts.PREFLIGHT, UnknownReason.TIMED_OUT));
         assertThat(cluster.report().status()).isEqualTo(DoctorReport.Status.UNKNOWN);
     }
 }

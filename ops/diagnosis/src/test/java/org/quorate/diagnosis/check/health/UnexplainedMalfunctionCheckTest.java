@@ -14,6 +14,7 @@ import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
+import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
@@ -87,7 +88,7 @@ class UnexplainedMalfunctionCheckTest {
         assertThat(new FakeClusterFacts(3).unproven(2).report().status()).isEqualTo(DoctorReport.Status.UNKNOWN);
         assertThat(new FakeClusterFacts(3)
                         .set(2, "/tree", null)
-                        .set(2, "/unknown", Map.of(NodeFacts.TREE, NodeFacts.LATE))
+                        .set(2, "/unknown", Map.of(NodeFacts.TREE, UnknownReason.TIMED_OUT))
                         .report()
                         .status())
                 .isEqualTo(DoctorReport.Status.UNKNOWN);
