@@ -34,6 +34,8 @@ final class HeuristicsScheduler {
         this.host = host;
         this.onResult = onResult;
         interval = timers.create("heuristics", () -> run(Cause.REGULAR));
+        // A command hangs on storage that this node has lost. The new ring is not reported until there is a result, so
+        // the hang must count as a failure, or qnetd could not decide for the healthy side.
         timeout = timers.create("heuristics timeout", () -> {
             host.log(Level.WARNING, "Not all heuristics execs finished on time");
             finish(HeuristicsResult.FAIL);

@@ -33,7 +33,10 @@ final class LocalPartitionState {
         return QnetNodeListEntry.ids(configured.nodes());
     }
 
-    /** Returns whether there can be another partition to which this algorithm gives the vote. */
+    /**
+     * Returns whether there can be another partition to which this algorithm gives the vote. If one of four nodes is
+     * absent, ffsplit never votes for it, because it is less than half. lms does if the other three lose qnetd.
+     */
     boolean isContested(QnetAlgorithmType algorithm) {
         Set<Integer> absent = everybody();
         members.forEach(absent::remove);

@@ -110,7 +110,8 @@ public final class QdeviceStateMachine {
             choice.retire();
         }
         if (QdeviceSettings.timeout(map) != settings.timeoutMillis) {
-            // corosync already uses the new timeout, and the lease and the handover depend on it.
+            // A reload raises the timeout from 10 s to 30 s. corosync now counts the vote of a dead QDevice for 30 s,
+            // and a handover that is still computed from 10 s would end before that.
             throw new InvalidSettingException(
                     "quorum.device.timeout has changed. Exiting, because the new value needs a restart");
         }
@@ -136,6 +137,8 @@ public final class QdeviceStateMachine {
     // ---- Reactions
 
     private void sendNews() {
+        // The fault that has split the ring has also cut this node's uplink. If the ring were reported with the result
+        // from before, qnetd could give the vote to this side.
         if (!heuristics.isAwaited()) {
             links.forEach(QnetdClientConnection::sendNews);
         }
@@ -145,6 +148,12 @@ public final class QdeviceStateMachine {
         return partition.isContested(settings.algorithm);
     }
 
+    /**
+     * Combines the votes of the servers. In a split, the first server may choose A and the second B, so a node that
+     * took either vote would be quorate beside the other. It needs the weakest of those that {@link
+     * QnetdServerSelector} requires. Without a possible rival, any one server is enough, so that the failure of the
+     * other costs nothing.
+     */
     private VoteState stance() {
         return isContested()
                 ? Collections.min(choice.needed().stream()
@@ -177,10 +186,7 @@ public final class QdeviceStateMachine {
         }
     }
 
-    /**
-     * Polls corosync if the vote has changed or the poll interval has passed. It delays a new ring only if that can
-     * preserve the vote that the node has.
-     */
+    /** Polls corosync if the vote has changed or the poll interval has passed. */
     void vote() {
         if (partition.members.isEmpty()) {
             return;
@@ -190,6 +196,9 @@ public final class QdeviceStateMachine {
         reportTenure(now);
         VoteState voteState = stance();
         boolean casts = voteState == VoteState.CAST;
+        // B crashes, and A's vote is pending until qnetd has dropped B. If A answered "no vote" now, it would lose
+        // quorum and stop its services, only to get the vote some seconds later. So it lets the new ring wait. A node
+        // that was not casting the vote has nothing to lose, and does not stall its ring.
         boolean letsWait = engineWaits && voteState == VoteState.PENDING && lastPoll.castsVote;
         if (!letsWait && (engineWaits || casts != lastPoll.castsVote || now - lastPoll.nanos >= interval)) {
             if (casts != lastPoll.castsVote) {
@@ -210,6 +219,8 @@ public final class QdeviceStateMachine {
                             + " ms, when any vote held by an absent node has expired");
         }
         isHandingOver = left > 0;
+        // A handover or a lease can end between two polls. Until the next one, the winner would stay without quorum, or
+        // the loser would keep it.
         nextVote.start(links.stream()
                         .flatMapToLong(link -> link.voteLease.turningPoints())
                         .reduce((letsWait ? now : lastPoll.nanos) + interval, Math::min)

@@ -95,6 +95,8 @@ final class QnetdClientConnection implements QnetConnection.Receiver {
 
     private void echo() {
         timer.start(nanos(settings.heartbeatMillis));
+        // A firewall drops the packets, and TCP would take minutes to notice. qnetd has dropped this node by then, so
+        // only a new connection can bring the vote back.
         if (awaitsEcho) {
             disconnect(QdeviceProblemCodes.CONNECTION_LOST, "Server didn't send echo reply message on time");
             return;
@@ -162,6 +164,8 @@ final class QnetdClientConnection implements QnetConnection.Receiver {
         boolean isExpected = switch (kind) {
             case PREINIT_REPLY -> state == State.AWAITING_PREINIT_REPLY && number == sequence;
             case INIT_REPLY -> state == State.AWAITING_INIT_REPLY && number == sequence;
+            // A repeated reply to an earlier request would renew the lease from the time of a request that qnetd may
+            // not have got.
             case ECHO_REPLY -> awaitsEcho && number == echoes;
             // A decision that other nodes caused can arrive before this node has sent its lists.
             case SET_OPTION_REPLY, NODE_LIST_REPLY, VOTE_INFO, HEURISTICS_CHANGE_REPLY -> state == State.CONNECTED;
@@ -226,7 +230,8 @@ final class QnetdClientConnection implements QnetConnection.Receiver {
         QnetdVote vote = reply.constant(TlvOptionType.VOTE, QnetdVote.class);
         qdeviceStateMachine.host.log(Level.DEBUG, kind + " of " + address + " for ring " + reply.ring() + ": " + vote);
         voteLease.onVote(vote, reply.ring());
-        // This must come first, because qnetd takes the confirmation as permission to give the vote to other nodes.
+        // corosync is polled before a NACK is confirmed. qnetd gives the vote to the other side on that confirmation,
+        // and this node would otherwise still be counting it.
         qdeviceStateMachine.vote();
         if (kind == QnetMessageType.VOTE_INFO) {
             connection().send(reply.reply().as(QnetMessageType.VOTE_INFO_REPLY));
@@ -259,6 +264,7 @@ final class QnetdClientConnection implements QnetConnection.Receiver {
         lastComplaint = complaint;
         qdeviceStateMachine.host.onDisconnected(index, code, complaint + " (" + address + ')');
         state = State.FAILED;
+        // The vote is withdrawn before the connection is closed, because qnetd then gives it to the other side.
         voteLease.onDisconnected();
         qdeviceStateMachine.vote();
         connection().close();

@@ -59,8 +59,9 @@ final class QnetdServerSelector {
     }
 
     /**
-     * Abandons the selection because the configured servers have changed. A device that starts with the new
-     * configuration is not bound by it.
+     * Abandons the selection because the configured servers have changed. A has selected the first server, and B
+     * restarts with a configuration that has only the second. B is not bound by the old selection, so A must need both
+     * again.
      */
     void retire() {
         isRetired = true;
@@ -80,10 +81,13 @@ final class QnetdServerSelector {
 
     private void review() {
         review.start(QdeviceSettings.nanos(qdeviceStateMachine.settings.pollMillis()));
+        // The selected server fails. Without a new query no half could win a split, although all nodes reach the other
+        // one. But if this node's last answer is still true, asking again would only bring the same result.
         boolean isSettled = chosen != null
                 && ((chosen.state == QnetdClientConnection.State.CONNECTED && reachedByAll() != 0)
                         || answers.getOrDefault(qdeviceStateMachine.settings.nodeId, CALL) == reached());
-        // A query that some node cannot answer would leave the other nodes needing both servers.
+        // B is down, and A runs on the vote of the selected server. A query that B cannot answer would leave A needing
+        // both servers, and without quorum if the other one is down.
         if (!isSettled && !isRetired && listening.containsAll(qdeviceStateMachine.partition.everybody())) {
             send(qdeviceStateMachine.random.nextLong(), CALL);
         }
@@ -99,11 +103,16 @@ final class QnetdServerSelector {
 
     void onMessage(int sender, byte[] message) {
         ByteBuffer bytes = ByteBuffer.wrap(message);
+        // A node with other addresses means other servers by the same bits, so its answer must not complete a
+        // selection.
         if (isRetired || message.length != BYTES || bytes.getInt(Long.BYTES) != addresses) {
             return;
         }
         int content = message[BYTES - 1];
         if (content == CALL) {
+            // The selection is given up before the answer is sent. With that answer B may select the second server, and
+            // the ring may split before this node has B's answer. If it still relied on the first alone, each side
+            // would have a server of its own.
             call = OptionalLong.of(bytes.getLong(0));
             answers.clear();
             chosen = null;
@@ -111,6 +120,8 @@ final class QnetdServerSelector {
             send(bytes.getLong(0), reached());
         } else if (chosen == null && call.equals(OptionalLong.of(bytes.getLong(0)))) {
             answers.put(sender, content);
+            // A majority of the answers is not enough: a node that has missed the query still relies on the earlier
+            // server.
             if (answers.keySet().containsAll(qdeviceStateMachine.partition.everybody())) {
                 chosen = qdeviceStateMachine.links.get(reachedByAll() == 0b10 ? 1 : 0);
                 qdeviceStateMachine.host.log(

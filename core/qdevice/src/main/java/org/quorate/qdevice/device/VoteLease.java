@@ -7,14 +7,13 @@ import org.quorate.qdevice.wire.QnetAlgorithmType;
 import org.quorate.qdevice.wire.QnetdVote;
 
 /**
- * Tracks one qnetd's vote for this node, and decides when it may be cast. qnetd gives the vote to one partition at a
- * time, but cannot revoke it from a node that it cannot reach. Two rules close that gap (docs/reference/differences.md
- * 30):
+ * Tracks one qnetd's vote for this node, and decides when it may be cast (docs/internals/qdevice-handover.md). A casts
+ * the vote, and is cut off from both B and qnetd. qnetd drops A and gives the vote to B, but cannot tell A, so with
+ * corosync-qdevice both are quorate for some seconds. Two rules close that gap:
  *
  * <ul>
- *   <li>the <em>lease</em>: a vote expires unless qnetd keeps answering;
- *   <li>the <em>handover</em>: a vote counts only after qnetd has upheld it for as long as another node's vote can
- *       last.
+ *   <li>the <em>lease</em>: A's vote expires unless qnetd keeps answering;
+ *   <li>the <em>handover</em>: B's vote counts only after qnetd has upheld it for as long as A's can last.
  * </ul>
  */
 final class VoteLease {
@@ -34,7 +33,8 @@ final class VoteLease {
 
     /**
      * The end of the handover. The handover starts with an ACK, and starts again after each NACK or lost connection,
-     * but not with a new ring.
+     * when the vote may have been elsewhere. It does not start again with a new ring: if B crashes after qnetd has long
+     * upheld A's vote, no partition without A can have had it, and A need not lose quorum for a handover.
      */
     private long countsFromNanos = NEVER;
 
@@ -52,7 +52,8 @@ final class VoteLease {
 
     void onVote(QnetdVote vote, RingId ring) {
         if (vote == QnetdVote.NACK) {
-            // This also applies to a NACK for an earlier ring, because the vote may have gone to other nodes.
+            // Even a NACK for an earlier ring counts. qnetd has given the vote to the other side meanwhile, which may
+            // still be casting it when the ACK for the current ring arrives.
             countsFromNanos = NEVER;
             keptRing = RingId.NONE;
         } else if (vote == QnetdVote.ACK) {
@@ -63,14 +64,19 @@ final class VoteLease {
     }
 
     /**
-     * Renews the lease. It counts from the time of the request, because it is unknown how long the answer was in
-     * transit.
+     * Renews the lease, from the time of the request. qnetd's own timeout runs from the arrival of that request. If the
+     * answer is delayed by 10 s and the lease began only then, this node would cast the vote for 10 s longer than the
+     * other side's handover allows for.
      */
     void onAnswered(long askedNanos) {
         leaseEndNanos = askedNanos + QdeviceSettings.nanos(settings.leaseMillis());
     }
 
     void onDisconnected() {
+        // qnetd may be running, and give the vote to the other side as soon as it misses this node, so the vote ends.
+        // With 2nodelms it is kept while both nodes are in the ring, where there is no other side, or if the operator
+        // has switched the handover off. A kept vote is for this ring only, so that a later split does not leave it on
+        // both sides.
         boolean isKept = switch (settings.algorithm) {
             case FFSPLIT -> false;
             case LMS -> outlastsServer();
@@ -82,7 +88,8 @@ final class VoteLease {
 
     /**
      * Returns whether the vote survives the loss of qnetd, which an operator requests with lms and wait_for_all (spec
-     * 80 §6.4).
+     * 80 §6.4). The last node then stays quorate when qnetd fails too, and a node that has lost quorum must see all
+     * others before it regains it.
      */
     boolean outlastsServer() {
         return settings.algorithm == QnetAlgorithmType.LMS && settings.waitsForAll && partition.isQuorate;
@@ -95,12 +102,19 @@ final class VoteLease {
         if (countsFromNanos == NEVER) {
             return VoteState.WITHHELD;
         }
+        // With ffsplit, three nodes lose one, and qnetd answers only when that node's connection has timed out. No
+        // other partition can get the vote, so waiting for the answer would only stall the ring, and could cost it its
+        // quorum.
         if (!partition.isContested(settings.algorithm)) {
             return VoteState.CAST;
         }
+        // Packets to qnetd are dropped, so the connection looks open. qnetd has dropped this node by now, and the other
+        // side's handover is running.
         if (settings.handsOver && timers.nowNanos() >= leaseEndNanos && !outlastsServer()) {
             return VoteState.WITHHELD;
         }
+        // After a split both halves have an ACK for the old ring, so only one for this ring counts. Even then, a node
+        // on the other side that qnetd cannot reach may cast the vote until the handover ends.
         return grantedRing.equals(partition.ring) && timers.nowNanos() >= countsFromNanos
                 ? VoteState.CAST
                 : VoteState.PENDING;

@@ -29,6 +29,12 @@ final class FfsplitAlgorithm extends QnetdVoteAlgorithm {
             boolean isActive,
             boolean isPreferred) {}
 
+    /**
+     * The order of preference. Of two halves, the one that has lost its uplink or storage fails its heuristics, and
+     * would be of no use with the vote. Next comes the half in which more nodes reach qnetd, because only those can
+     * cast it. Then the half that has the vote keeps it: otherwise the tie breaker node would stop the services on its
+     * peer merely by booting behind a partition.
+     */
     private static final Comparator<Candidate> RANK = Comparator.comparing(Candidate::isMajority)
             .thenComparingInt(Candidate::score)
             .thenComparingInt(Candidate::connected)
@@ -39,6 +45,7 @@ final class FfsplitAlgorithm extends QnetdVoteAlgorithm {
 
     /**
      * The clients that have been sent a NACK and have not confirmed it. No client gets an ACK until all have confirmed.
+     * If A's NACK is delayed and B's ACK is not, both would cast the vote in between.
      */
     private final Set<QnetdClientState> yielding = new HashSet<>();
 
@@ -78,6 +85,8 @@ final class FfsplitAlgorithm extends QnetdVoteAlgorithm {
 
     @Override
     void onGone(QnetdClientState client) {
+        // A has won a split, and then crashes. B's ring does not change, so B reports nothing, and would never get the
+        // vote.
         decide(client, client.report.heuristics());
     }
 
@@ -93,7 +102,8 @@ final class FfsplitAlgorithm extends QnetdVoteAlgorithm {
      * its previous heuristics.
      */
     private QnetdVote decide(QnetdClientState cause, HeuristicsResult before) {
-        // An earlier decision was about other rings and must not be completed.
+        // A has yet to confirm a NACK when the ring changes again. Its late confirmation must not send ACKs to the
+        // earlier winners, who may be in different partitions by now.
         yielding.clear();
         if (!isStable()) {
             return QnetdVote.WAIT_FOR_REPLY;
@@ -124,6 +134,11 @@ final class FfsplitAlgorithm extends QnetdVoteAlgorithm {
         }
     }
 
+    /**
+     * Returns whether the reports fit together. After a split, A reports that it is alone while B's last report still
+     * has both nodes. That old report is a majority, so a decision now would give both nodes the vote. The configured
+     * nodes must agree too: to a node that has missed a join, a minority can look like a half.
+     */
     private boolean isStable() {
         Map<Integer, View> views = new HashMap<>();
         clients.forEach((id, client) -> views.put(id, new View(client.report.ring(), client.report.members())));
@@ -142,6 +157,8 @@ final class FfsplitAlgorithm extends QnetdVoteAlgorithm {
     private Optional<Candidate> candidate(QnetdClientState client, Map<Integer, HeuristicsResult> counted) {
         Set<Integer> members = client.report.members();
         Set<Integer> configured = client.report.everybody();
+        // Four nodes split into three partitions. A single node cannot reach quorum with one more vote, so it must not
+        // take the vote from the pair, however good its heuristics are.
         if (configured.isEmpty() || 2 * members.size() < configured.size()) {
             return Optional.empty();
         }

@@ -37,6 +37,9 @@ final class LmsAlgorithm extends PerClientVoteAlgorithm {
     }
 
     private QnetdVote decide(QnetdClientState client, Set<Integer> fellows) {
+        // The members of a new ring report it one at a time. Three nodes lose a fourth, and the first to report would
+        // count as a partition of one against those that still report the old ring, and be refused. It waits for the
+        // others. Their reports are answered only to them, so a timer decides again for this client.
         if (client.report.ring().seq() == 0
                 || inOtherRings(client)
                         .anyMatch(other -> fellows.contains(other.nodeId)
@@ -57,6 +60,12 @@ final class LmsAlgorithm extends PerClientVoteAlgorithm {
         }
     }
 
+    /**
+     * Returns whether the client's ring is the best one: by heuristics, so that a side that has lost its uplink does
+     * not win by its size, then by its number of clients, and then by the tie breaker. Only connected clients are
+     * compared, so the last node that reaches qnetd wins even if the tie breaker node is dead. As in corosync-qnetd, a
+     * tie breaker that is named by its ID wins only for itself, and not for its ring.
+     */
     private boolean wins(QnetdClientState client) {
         Collection<List<QnetdClientState>> rings = clients.values().stream()
                 .collect(Collectors.groupingBy(each -> each.report.ring()))

@@ -69,7 +69,10 @@ final class QnetdClientState {
         }
     }
 
-    /** Returns whether the client may be casting the vote. An ACK is valid for one ring. */
+    /**
+     * Returns whether the client may be casting the vote. An ACK is valid for one ring: after a split, both sides have
+     * one for the old ring, and if those counted, each side would be refused because of the other.
+     */
     boolean holdsVote() {
         return lastDecision == QnetdVote.ACK && decidedRing.equals(report.ring());
     }

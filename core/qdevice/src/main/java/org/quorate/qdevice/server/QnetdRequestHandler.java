@@ -37,6 +37,8 @@ record QnetdRequestHandler(QnetdClientState client, QnetdVoteAlgorithm arbiter, 
             require(request, TlvOptionType.SEQUENCE);
         }
         if (kind == QnetMessageType.VOTE_INFO_REPLY) {
+            // The client was sent an ACK and then a NACK, and confirms the ACK. It is casting the vote at that moment,
+            // so this must not pass for the confirmation that lets the other side have it.
             if (client.isLatestVoteInfo(request.number(TlvOptionType.SEQUENCE))) {
                 arbiter.onConfirmed(client);
             }

@@ -18,6 +18,9 @@ import org.quorate.qdevice.wire.TlsMode;
 /**
  * Implements corosync-qnetd as a deterministic, single-threaded object. It keeps no state for a cluster whose last
  * client has disconnected.
+ *
+ * <p>Nor does it store any. After a restart it may give the vote to B while A, which has not noticed the restart, still
+ * casts it. The handover of B's QDevice covers that.
  */
 public final class QnetdServer {
     /** The maximum number of nodes in one cluster, which is the most that a ring can have. */
@@ -94,7 +97,12 @@ public final class QnetdServer {
                                 && connected.clients.values().stream().anyMatch(client -> client.isVerified)));
     }
 
-    /** Adds a client to its cluster (spec 80 §3.3.1, steps 8 and 9). */
+    /**
+     * Adds a client to its cluster (spec 80 §3.3.1, steps 8 and 9). A node that was restarted with another algorithm
+     * would apply other rules to the answers: with ffsplit it casts the vote in a majority without asking, while lms
+     * may have given it to a single node. A second client with the ID of a connected one would replace it, and qnetd
+     * would forget a vote that may still be cast.
+     */
     QnetdVoteAlgorithm admit(
             String cluster, QnetdClientState client, QnetAlgorithmType algorithm, TieBreaker tieBreaker)
             throws QnetdRequestException {

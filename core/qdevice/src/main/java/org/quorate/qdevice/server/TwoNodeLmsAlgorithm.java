@@ -35,6 +35,8 @@ final class TwoNodeLmsAlgorithm extends PerClientVoteAlgorithm {
                 .filter(each -> !each.equals(client))
                 .findFirst()
                 .orElse(null);
+        // The other node has crashed, or is in this ring. If it has merely lost qnetd, it may still be casting the
+        // vote, and the handover makes this node wait for that to expire.
         if (other == null || client.report.membership().size() == 2) {
             return true;
         }

@@ -39,6 +39,7 @@ final class AutoTieBreakerResolver {
         int highest = us;
         for (NodeVotes nodeVotes : nodeVoteTable.voters()) {
             if (nodeVotes.isMember()) {
+                // From now on all members remember the same tie breaker, so their objections are out of date.
                 nodeVotes.set(VotequorumNodeFlags.TIE_BREAKER_ELSEWHERE, false);
                 lowest = Math.min(lowest, nodeVotes.nodeId);
                 highest = Math.max(highest, nodeVotes.nodeId);
@@ -59,9 +60,10 @@ final class AutoTieBreakerResolver {
 
     /**
      * Returns whether the half with these members wins the tie; {@code previous} is the membership before the split.
-     * All members must agree. A node that was absent for longer may remember a tie breaker that a later quorate
-     * partition has replaced, so the other half goes by a different node. corosync lets each node decide for itself,
-     * and both halves are then quorate.
+     *
+     * <p>Of four nodes, 1 is cut off, and 2, 3 and 4 go on with 2 as their lowest. Then the network splits 1 and 4 from
+     * 2 and 3. Node 1 still remembers itself as the lowest, so with corosync it is quorate beside 2 and 3. Here node 4,
+     * which remembers 2, objects, and one objection denies the tie to the whole half.
      */
     boolean isWonBy(int[] members, int[] previous) {
         return switch (settings.tieBreaker.kind()) {
@@ -78,7 +80,11 @@ final class AutoTieBreakerResolver {
         nodeVoteTable.us.set(VotequorumNodeFlags.TIE_BREAKER_ELSEWHERE, isElsewhere(members));
     }
 
-    /** Returns whether the tie breaker node, as this node remembers it, is missing from the ring. */
+    /**
+     * Returns whether the tie breaker node, as this node remembers it, is missing from the ring. A node that has
+     * restarted remembers none, and objects too: before its restart, it may have been in a majority that moved the tie
+     * breaker to the other half.
+     */
     private boolean isElsewhere(int[] members) {
         return switch (settings.tieBreaker.kind()) {
             case NONE, LIST -> false;
@@ -122,8 +128,9 @@ final class AutoTieBreakerResolver {
     }
 
     /**
-     * Returns whether this half wins by the list. It does if it has a listed node, unless a node earlier in the list
-     * was in the previous partition and is missing now.
+     * Returns whether this half wins by the list. With the list "1 3", four nodes split into 1 and 2 against 3 and 4,
+     * so each half has a listed node. The second half loses, because it has just lost node 1, which comes first and may
+     * be running. If node 1 had left before the split, node 3 decides.
      */
     private boolean isWonByList(int[] members, int[] previous) {
         for (int nodeId : settings.tieBreaker.list()) {

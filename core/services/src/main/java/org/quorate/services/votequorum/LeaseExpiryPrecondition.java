@@ -8,9 +8,11 @@ import org.quorate.services.framework.ServiceMessageSender;
 import org.quorate.services.framework.SyncPrecondition;
 
 /**
- * Implements the grantor's side of the quorum lease (docs/internals/failure-detection.md): a new ring is not synchronised while
- * a node outside it may still hold a lease from this node. This applies however the ring was formed, so safety does not
- * depend on whose failed list was accepted.
+ * Implements the grantor's side of the quorum lease (docs/internals/failure-detection.md). B and C form a ring without
+ * A, which is cut off but still holds their leases and reports quorum. If their ring went into service now, clients on
+ * both sides would act as the quorate side. A new ring is therefore not synchronised while a node outside it may still
+ * hold a lease from this node. This applies however the ring was formed, so safety does not depend on whose failed list
+ * was accepted.
  */
 final class LeaseExpiryPrecondition implements SyncPrecondition {
     private final MemberLeases leases;
@@ -36,13 +38,15 @@ final class LeaseExpiryPrecondition implements SyncPrecondition {
     public void onRing(int[] newMembers) {
         members = newMembers;
         end.cancel();
+        // The pings of an evicted node may still arrive. If they renewed its lease, the wait below would never end.
         leases.restrictTo(members);
     }
 
     @Override
     public boolean isMet() {
-        // The guarantee is about majorities only, and a node that is alone must not be slow to start or to report the
-        // loss of quorum.
+        // The guarantee is about majorities only. A node that is cut off is none, and waiting would only delay its
+        // report that it has lost quorum, or its start. A node with most of the votes does take over alone, so it
+        // waits.
         if (members.length == 1 && !isMajorityAlone.getAsBoolean()) {
             return true;
         }

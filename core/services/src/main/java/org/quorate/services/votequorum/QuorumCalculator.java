@@ -30,7 +30,11 @@ final class QuorumCalculator {
     private final List<Runnable> countListeners = new ArrayList<>();
 
     private int quorum;
-    /** The votes needed because of members with other versions, or 0. Unlike {@link #quorum}, it falls when they leave. */
+    /**
+     * The votes needed because of members with other versions, or 0. Unlike {@link #quorum}, it falls when they leave.
+     * Otherwise the visit of one outdated node would leave the others with a quorum that their own nodelist does not
+     * ask for.
+     */
     private int mixedVersionQuorum;
 
     private boolean isBlockedByMixedVersions;
@@ -114,15 +118,21 @@ final class QuorumCalculator {
             countedNodes = nodeVoteTable.memberCount() + (nodeVoteTable.deviceVotes != 0 ? 1 : 0);
         }
         log.debug("total_votes=%d, expected_votes=%d", total, us.expectedVotes);
+        // An operator has lowered the expected votes to 1 on A, and B and C return. If A went on expecting 1, a later
+        // count that may lower the quorum could make it quorate alone, beside B and C. The device's votes are in this
+        // total even while it withholds them, because it may then be giving them to the other side.
         if (total > us.expectedVotes) {
             us.expectedVotes = total;
             trackers.notifyExpectedVotes(us.expectedVotes);
         }
+        // A cluster that is configured for three votes grows to five nodes. Two of them restart behind a partition.
+        // Without the stored five, they would be two of three, and quorate beside the other three.
         if (settings.expectedVotesTracking) {
             barriers.raiseTracked(us.expectedVotes);
         }
         VoteCount count = count(allowDecrease, settings.allowDownscale, countedNodes);
         quorum = count.quorum();
+        // The next count takes the highest number that a member expects, and would otherwise raise the quorum again.
         if (countedNodes != 0) {
             nodeVoteTable.expectOfMembers(countedNodes);
         }
@@ -158,7 +168,8 @@ final class QuorumCalculator {
     /** Decides on quorum, following the steps of spec 30 §4.5. */
     private void decide(int totalVotes) {
         NodeVotes us = nodeVoteTable.us;
-        // Step 1
+        // Step 1. With two_node, A and B boot while the link between them is down. Each has the one vote that it needs,
+        // so both would start the services, unless each waits until it has seen the other.
         if (settings.waitForAll && waitingForAll) {
             if (totalVotes != us.expectedVotes) {
                 log.log(
@@ -173,19 +184,23 @@ final class QuorumCalculator {
             }
             setWaitingForAll(false);
         }
-        // Step 2
+        // Step 2. Only a majority may move the tie breaker. If 3 and 4 remembered 3 as the lowest node when they are
+        // cut off from 1 and 2, each half would find its own tie breaker.
         boolean nowQuorate = quorum() <= totalVotes;
         if (nowQuorate) {
             tie.rememberNodeIds();
         }
-        // Step 3
+        // Step 3. Four nodes split two against two, and without a tie breaker both halves would stop. But when five
+        // split two against three, the two also have half of the votes, rounded down. They have lost a whole quorum at
+        // once, which goes on without them, so they must not win even if they have the tie breaker.
         if (settings.tieBreaker.isOn()
                 && totalVotes == us.expectedVotes / 2
                 && previousMembers.length - members.length < quorum
                 && tie.isWonBy(members, previousMembers)) {
             nowQuorate = true;
         }
-        // Step 4
+        // Step 4. A device with master_wins votes only for one node, the master. The other members of the master's
+        // partition count no vote of the device, and would stop although the device has chosen their side.
         if (!nowQuorate && us.has(VotequorumNodeFlags.QDEVICE_MASTER_WINS) && someMemberIsMaster()) {
             log.debug("node is quorate as part of master_wins partition");
             nowQuorate = true;
@@ -197,7 +212,9 @@ final class QuorumCalculator {
         }
         quorate = nowQuorate;
         us.set(VotequorumNodeFlags.QUORATE, quorate);
-        // Step 6
+        // Step 6. Of five nodes, 1 and 2 are cut off one by one and then find each other. They have the tie breaker,
+        // and have lost nobody in that change, so step 3 would make them quorate beside the other three, unless a node
+        // that has lost quorum waits for all again.
         if (settings.waitForAll) {
             setWaitingForAll(!quorate);
         }

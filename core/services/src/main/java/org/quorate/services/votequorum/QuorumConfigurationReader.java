@@ -110,7 +110,8 @@ final class QuorumConfigurationReader {
             }
             return ReadResult.failed(error);
         }
-        // Step 4
+        // Step 4. two_node makes the quorum 1, so the node that the device has voted against would stay quorate too. A
+        // running node cannot refuse to start, and keeps whichever of the two it is using.
         if (twoNode && device.configured) {
             ConfigurationError error = error(
                             ErrorCode.TWO_NODE_WITH_DEVICE,
@@ -137,7 +138,7 @@ final class QuorumConfigurationReader {
             readStartOptions(settings);
             tracked = settings.expectedVotesTracking ? trackedVotes.load() : 0;
         }
-        // Step 6
+        // Step 6. Without wait_for_all, two nodes that boot while their link is down would both be quorate at once.
         if (settings.waitForAllFollowsTwoNode) {
             settings.waitForAll = settings.twoNode;
         }
@@ -165,6 +166,8 @@ final class QuorumConfigurationReader {
                 && configured == 0
                 && nodeList.isPresent()
                 && nodeList.count == nodeExpected) {
+            // The last of n nodes has n of 2n − 1 votes with the device, and the other n − 1 nodes have too few without
+            // it.
             deviceVotes = nodeExpected - 1;
             nodeExpected = 2 * nodeExpected - 1;
         }
@@ -288,6 +291,8 @@ final class QuorumConfigurationReader {
     private @Nullable ConfigurationError refuseUnsafe(
             QuorumSettings settings, NodeList nodeList, int expectedVotes, boolean runtime) {
         int nodes = nodeList.isPresent() ? nodeList.count : expectedVotes;
+        // A third node was added, and two_node was left in the file. A is cut off from B and C. Both sides have at most
+        // two members, so both need only one vote.
         if (settings.twoNode && nodes > 2 && !isAllowed(QuorumConfigKeys.ALLOW_UNSAFE_TWO_NODE)) {
             ConfigurationError error = error(
                             ErrorCode.UNSAFE_TWO_NODE,
@@ -304,6 +309,8 @@ final class QuorumConfigurationReader {
                 settings.waitForAll = false;
             }
         }
+        // With the list "1 3", nodes 1 and 2 boot apart from 3 and 4. Node 3 has never seen node 1, so it takes itself
+        // for the tie breaker, and both halves are quorate.
         if (!runtime
                 && settings.tieBreaker.kind() == TieBreaker.Kind.LIST
                 && !settings.waitForAll
@@ -328,11 +335,14 @@ final class QuorumConfigurationReader {
 
     /** Resolves conflicts between the tie breaker and other options (steps 7 and 8). */
     private @Nullable ConfigurationError reconcileTieBreaker(QuorumSettings settings, NodeList nodeList) {
+        // With two_node, the node that loses the tie would stay quorate on its own vote.
         if (settings.twoNode && settings.tieBreaker.isOn()) {
             crit("two_node and auto_tie_breaker are both specified but are not compatible.");
             crit("two_node has been disabled, please fix your corosync.conf");
             settings.twoNode = false;
         }
+        // Of five nodes, 1 and 2 are cut off one by one and then find each other. Two votes are half of five, rounded
+        // down, so they would win a tie beside the other three. Only wait_for_all prevents that.
         boolean odd = nodeList.expectedVotes % 2 != 0;
         if (!settings.tieBreaker.isOn() || !odd || settings.waitForAll) {
             return null;
@@ -372,6 +382,12 @@ final class QuorumConfigurationReader {
         return null;
     }
 
+    /**
+     * Returns why the device must not be used. A tie breaker could choose one half while the device chooses the other.
+     * last_man_standing and allow_downscale lower the quorum of one partition, while the device can add its votes to
+     * another. The remaining cases leave it open how many of the expected votes are the device's, or leave fewer than
+     * two for the nodes.
+     */
     private static @Nullable ConfigurationError deviceConflict(
             QuorumSettings settings, Device device, NodeList nodeList, int expectedVotes) {
         boolean votesGiven = device.votes != UNSET;

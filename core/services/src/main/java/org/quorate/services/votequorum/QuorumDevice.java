@@ -155,6 +155,8 @@ public final class QuorumDevice {
         if (refused != null) {
             return refused;
         }
+        // The device decides for the complete ring, and the ring splits before the poll arrives. On both sides that
+        // poll would end the wait for the device, and count as its vote for the half.
         if (!polledRingId.equals(ringId)) {
             log.debug(
                     "Received poll ring id (%s) != last sync ring id (%s). Ignoring poll call.", polledRingId, ringId);
@@ -211,8 +213,10 @@ public final class QuorumDevice {
     }
 
     /**
-     * Returns whether setting the flag would add a message to a full queue. Clearing a flag is always allowed, and can
-     * then happen only once. A device that casts its vote is alive, so a withdrawal never needs to set a flag.
+     * Returns whether setting the flag would add a message to a full queue. A device whose vote flaps while the ring is
+     * stalled would otherwise queue messages without a limit. Clearing a flag is always allowed, because a refused
+     * withdrawal would leave this node counting a vote that the other side gets. A device that casts its vote is alive,
+     * so a withdrawal never needs to set a flag.
      */
     private boolean mustNotSet(int flag) {
         return channel.isFull() && !nodeVoteTable.us.has(flag);
@@ -258,6 +262,7 @@ public final class QuorumDevice {
         if (name.isEmpty()) {
             name = newName;
         }
+        // A registers one device and B another. In a split each could vote for its own side, so a ring has only one.
         if (!name.equals(newName)) {
             log.log(
                     Level.WARNING,
@@ -286,7 +291,9 @@ public final class QuorumDevice {
     // ---- synchronisation
 
     /**
-     * Handles a membership change. If the device is alive, the synchronisation waits for its decision on the new ring.
+     * Handles a membership change. The vote that the device cast in the old ring may now belong to the other side, so
+     * the synchronisation waits for a poll in the new one. It does not wait for a device that is known to be dead,
+     * which has no vote to lose and would stall every new ring for {@code sync_timeout}.
      */
     void syncInit(RingId newRingId) {
         ringId = newRingId;
@@ -312,6 +319,11 @@ public final class QuorumDevice {
         return waitingForPoll;
     }
 
+    /**
+     * Drops the vote of a device that has stopped polling. The QDevice of A is killed while it casts the vote, and
+     * qnetd gives the vote to B. Nobody is left to withdraw it on A, which would stay quorate beside B. B's handover
+     * outlasts this timeout.
+     */
     private void onTimeout() {
         NodeVotes us = nodeVoteTable.us;
         if (us.has(VotequorumNodeFlags.QDEVICE_ALIVE)) {

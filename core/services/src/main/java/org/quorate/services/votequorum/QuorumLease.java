@@ -11,9 +11,13 @@ import org.quorate.services.framework.NodeIdArrays;
 import org.quorate.services.framework.ServiceMessageSender;
 
 /**
- * Implements the holder's side of the quorum lease (docs/internals/failure-detection.md): a node gives up quorum as soon as the
- * nodes from which it holds no lease could form a majority without it. It then leaves its ring. Clients rely on all
- * members of a ring having the same quorum state at each message, so a node must not lose quorum alone and stay.
+ * Implements the holder's side of the quorum lease (docs/internals/failure-detection.md). A is cut off, and B and C
+ * evict it after {@code silence_timeout}, long before A's token timeout. A would report quorum beside them until then.
+ * It therefore gives up quorum as soon as the nodes from which it holds no lease could form a majority without it, and
+ * they wait for that in {@link LeaseExpiryPrecondition}.
+ *
+ * <p>A then leaves its ring. If it stayed and the network recovered, B and C would apply a message as quorate that A's
+ * clients refuse, and their replicas would differ.
  */
 public final class QuorumLease {
     private record Member(int nodeId, int votes) {}
@@ -78,8 +82,8 @@ public final class QuorumLease {
     }
 
     /**
-     * Records that a ring has been synchronised. An expired lease is cleared if this node has been in a single-node
-     * ring since.
+     * Records that a ring has been synchronised, which clears an expired lease. If the lease has expired during this
+     * very synchronisation, the node has yet to leave the ring, and must not report quorum in it in between.
      */
     void onNewRing() {
         hasExpired &= isolation.isArmed();
@@ -95,7 +99,11 @@ public final class QuorumLease {
         }
         members = voters;
         expectedVotes = nodeVoteTable.expectedVotesWithDevice();
+        // Of five nodes, D and E are absent. C is cut off from A and B and finds them, which makes a majority after the
+        // expiry of only one lease. So absent nodes count as if their leases had expired already.
         absentVotes = Math.max(0, expectedVotes - nodeVoteTable.deviceVotes - nodeVoteTable.memberVotes());
+        // This node was paused at the end of a synchronisation, and the others have evicted it since. It must find that
+        // out before it reports quorum, and not by a timer afterwards.
         boolean _ = expiresNow();
     }
 
@@ -132,6 +140,7 @@ public final class QuorumLease {
 
     /**
      * Returns the earliest time at which the absent nodes and the members whose leases have expired form a majority.
+     * One expiry is usually not enough: when C crashes, A and B both lose its lease, and must stay quorate.
      */
     private long endNanos() {
         List<Member> byEnd = new ArrayList<>(members);
@@ -148,8 +157,10 @@ public final class QuorumLease {
 
     /**
      * Handles the agreement of all other members that these nodes are silent. They are evicted if the others are a
-     * majority by their own votes, because only then has the silent nodes' lease expired. If a quorum device, a tie
-     * breaker or {@code two_node} must decide, the usual timeouts apply.
+     * majority by their own votes, because only then does the silent side give up quorum when its leases expire. If A
+     * and B have a QDevice and lose each other, neither is a majority alone, so neither gives up. An early eviction
+     * would let A go on while B still reports the old quorum, so the usual timeouts apply, as with a tie breaker or
+     * {@code two_node}.
      */
     public void onSilenceAgreed(int[] silent) {
         long remainingVotes = 0;
@@ -166,6 +177,9 @@ public final class QuorumLease {
     /**
      * Returns whether the partition last reported to clients was quorate, and these nodes have no majority, even with
      * the quorum device. A node that has never been a member counts as one vote.
+     *
+     * <p>A hears B and C, but they hardly hear A, and form a ring of their own. A would wait for their commit token,
+     * and report its old quorum meanwhile. Totem asks this to find out whether it must leave instead.
      */
     public boolean wouldLoseMajority(int[] remaining) {
         long votes = nodeVoteTable.deviceVotes;

@@ -157,6 +157,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         lastManStandingTimer.cancel();
         device.stop();
         lease.stop();
+        // Only this message tells a clean exit from a partition, after which the others must not lower their quorum.
         if (settings.allowDownscale) {
             nodeVoteTable.us.set(VotequorumNodeFlags.LEAVING, true);
             sender.nodeInfo();
@@ -199,6 +200,8 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     }
 
     private void onConfigurationKey() {
+        // A reload changes the keys one at a time. A count in between could see half of the nodelist, and announce too
+        // few expected votes.
         if (!isReloading()) {
             reread();
         }
@@ -210,6 +213,8 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
 
     private void onReloadKey(@Nullable CmapValue value) {
         boolean ended = value != null && value.type() == CmapType.U8 && value.asLong() == 0;
+        // A reload that was refused has changed nothing, so it must not undo the expected votes that an operator has
+        // set.
         if (ended && cmap.getInteger("config.reload_status", CmapType.I32, 1) == StatusCode.OK.number()) {
             reread();
         }
@@ -228,6 +233,8 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         }
         sender.nodeInfo();
         sender.deviceInfo();
+        // A reload removes two of five nodes. Node information never lowers the quorum of a quorate node, so without
+        // these messages the remaining three would go on needing three votes.
         if (us.votes != oldVotes) {
             sender.reconfigure(localNodeId, us.votes, VotequorumReconfigureMessage.VOTES);
         }
@@ -240,12 +247,17 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     // -----------------------------------------------------------------------------------------------------------
 
     private void onQuorumChanged() {
+        // In a new ring the members' votes arrive one at a time, and the device may not have decided yet. A count in
+        // between could tell clients that a majority has no quorum, or that a half still has the device's vote.
         if (!inSync) {
             announce();
         }
     }
 
-    /** Updates the lease, which depends on the votes. They can change without a change in the quorum decision. */
+    /**
+     * Updates the lease after each count, even if the decision is the same. When a reload adds two absent nodes to
+     * three, the expiry of one lease is enough for a majority without this node, where it took two before.
+     */
     private void onCounted() {
         if (!inSync && !lease.hasExpired()) {
             lease.cover(quorumCalculator.members(), quorumCalculator.isQuorate());
@@ -256,6 +268,8 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     }
 
     private void onLastManStandingExpired() {
+        // One of five nodes fails, which opens the window, and then the other four split in half. If a half without
+        // quorum lowered its expected votes to two, both halves would be quorate.
         if (quorumCalculator.isQuorate()) {
             recalculate(true, true);
         }
@@ -337,18 +351,23 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         int oldFlags = node.flags;
         NodeState oldState = node.state;
         boolean senderQuorate = (info.flags() & VotequorumNodeFlags.QUORATE) != 0;
-        // This is evaluated before a leave is counted. If the leave costs quorum, the leaving node's expected votes
-        // must not be adopted because of that.
+        // Three of five nodes are dead, and an operator has lowered the expected votes. A node that restarts into this
+        // ring adopts the lower number, or it would be without quorum among members that have it. A quorate node adopts
+        // nothing: A, cut off and lowered to 1, would pass that on to B and C when it returns, and the next split could
+        // leave both sides quorate. The test precedes the count of a leave, so that a leave that costs quorum does not
+        // cause an adoption.
         boolean adopt = !quorumCalculator.isQuorate() && senderQuorate;
 
-        // This node's own flags are more recent than those in its message, because the device may have withdrawn its
-        // vote since.
+        // This node announces that it has the device's vote, and the device withdraws it before the message comes back.
+        // Taking the flags from that message would count the vote again, while the other side may have it.
         if (node.nodeId != localNodeId) {
             node.flags = info.flags();
         }
         node.votes = info.votes();
         versionGuard.onNodeInfo(node, info.expectedVotes());
         node.state = NodeState.MEMBER;
+        // With allow_downscale, a node that exits cleanly is in no other partition, so the rest need not expect its
+        // vote.
         if (node.has(VotequorumNodeFlags.LEAVING)) {
             node.state = NodeState.LEAVING;
             recalculate(true, true);
@@ -356,6 +375,9 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         if (adopt) {
             nodeVoteTable.us.expectedVotes = versionGuard.acceptedExpectedVotes(senderNodeId, info.expectedVotes());
         }
+        // A node that still lists nine nodes returns to a cluster that has shrunk to three. If its number counted, the
+        // quorum would rise to five, and the whole cluster would stop. So only a quorate node is believed, unless the
+        // operator has asked to track the highest number.
         boolean ownExpectation = senderQuorate || settings.expectedVotesTracking;
         node.expectedVotes = ownExpectation ? versionGuard.countedExpectedVotes(node) : nodeVoteTable.us.expectedVotes;
         disableLastManStandingUnlessSingleVotes(node);
@@ -368,6 +390,8 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
                 || oldState != node.state) {
             recalculate(adopt, false);
         }
+        // B restarts while A and C are quorate and D is down. Its ring has quorum already, so B need not wait until D
+        // is repaired.
         if (settings.waitForAll && senderQuorate && !node.has(VotequorumNodeFlags.WAIT_FOR_ALL_STATUS)) {
             quorumCalculator.setWaitingForAll(false);
         }
@@ -377,12 +401,19 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         NodeVotes teller = nodeVoteTable.find(senderNodeId);
         boolean adopt = teller != null && !quorumCalculator.isQuorate() && teller.has(VotequorumNodeFlags.QUORATE);
         int oldVotes = nodeVoteTable.deviceVotes;
+        // A node that has missed the addition of the device reports no votes for it. If that counted, a half that
+        // depends on the device would lose quorum. A lower number is therefore taken only by a node without quorum from
+        // one that has it, as when it returns after the removal of the device.
         nodeVoteTable.deviceVotes = adopt ? votes : Math.max(oldVotes, votes);
         if (nodeVoteTable.deviceVotes != oldVotes) {
             recalculate(false, false);
         }
     }
 
+    /**
+     * last_man_standing expects one vote for each member. Beside a node with several votes, it would announce fewer
+     * expected votes than the members have, although none of those votes is gone.
+     */
     private void disableLastManStandingUnlessSingleVotes(NodeVotes node) {
         if (settings.lastManStanding && node.votes > 1) {
             log.log(
@@ -467,6 +498,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
             if (!NodeIdArrays.contains(newMembers, nodeId)) {
                 someLeft = true;
                 NodeVotes gone = nodeVoteTable.find(nodeId);
+                // A node that has left may be in another partition by now, and its vote must not count in both.
                 if (gone != null) {
                     gone.state = NodeState.DEAD;
                 }
@@ -481,7 +513,11 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         device.syncInit(newRingId);
     }
 
-    /** Returns whether this membership change starts the last_man_standing window (§4.8.1). */
+    /**
+     * Returns whether this membership change starts the last_man_standing window (§4.8.1). Five nodes lose two, and the
+     * other three are still a quorum. After the window they expect three votes, and so survive one more failure. The
+     * second case is a half that has too few members for that, but stays quorate by the tie breaker.
+     */
     private boolean opensLastManStandingWindow(int newMembers, boolean someLeft) {
         int quorum = quorumCalculator.quorum();
         return (newMembers >= quorum && someLeft) || (newMembers <= quorum && tie.lowestIsHere());
@@ -497,6 +533,8 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
             trackers.notifyNodeList(ringId, quorumCalculator.members());
             lease.renew();
         }
+        // After a split, both halves still have the device's vote from the old ring. If they finished the
+        // synchronisation before the device has decided, both would announce quorum.
         return lease.awaitsGrants() || device.isWaitingForPoll() ? SyncProgress.WAITING : SyncProgress.DONE;
     }
 
@@ -521,7 +559,10 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         trackers.notifyQuorum(quorumState());
     }
 
-    /** Reports the loss of quorum at once. Unlike other changes, this cannot wait for the end of a synchronisation. */
+    /**
+     * Reports the loss of quorum at once, even during a synchronisation. A node that is cut off in the middle of one
+     * cannot finish it, and its clients would go on believing in the old quorum while the majority takes over.
+     */
     private void announceLeaseExpiry() {
         decision.onQuorum(announcedMembers.clone(), false, announcedRingId);
         trackers.notifyQuorum(quorumState());
@@ -602,6 +643,8 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
             return StatusCode.INVALID_PARAM;
         }
         VoteCount count = quorumCalculator.count(true, false, expectedVotes);
+        // With five nodes present, three expected votes would not cover those that can split. And an operator who types
+        // 50 for 5 would stop a working cluster.
         if (expectedVotes < count.totalVotes()
                 || (quorumCalculator.isQuorate() && count.quorum() > count.totalVotes())) {
             return StatusCode.INVALID_PARAM;
@@ -631,6 +674,8 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         int oldVotes = node.votes;
         node.votes = votes;
         VoteCount count = quorumCalculator.count(true, settings.allowDownscale, 0);
+        // Taking the vote from one of two running nodes that expect three would stop the cluster. The first test can
+        // fail only with two_node, whose quorum stays 1 however many votes the two nodes get.
         if (count.quorum() < count.totalVotes() / 2 || count.quorum() > count.totalVotes()) {
             node.votes = oldVotes;
             return StatusCode.INVALID_PARAM;
