@@ -194,9 +194,14 @@ public record ConfigurationDiff(
         long old = before.draft().values().number(TotemKeys.CONFIG_VERSION);
         long next = after.draft().values().number(TotemKeys.CONFIG_VERSION);
         if (isChanged && Long.compareUnsigned(next, old) <= 0) {
+            // pmxcfs skips only a file with a lower version or with none (spec 60 §8.3).
             warnings.add("config_version was not increased: write 'config_version: " + Long.toUnsignedString(old + 1)
-                    + "' in the totem section. Otherwise the cluster file system does not distribute the file, "
-                    + "and a node that still has the old file goes unnoticed");
+                    + "' in the totem section. "
+                    + (next == old && next != 0
+                            ? "The cluster file system distributes a file with the same version too, "
+                                    + "but a node that misses the reload then goes unnoticed"
+                            : "Otherwise the cluster file system does not distribute the file, "
+                                    + "and a node that still has the old file goes unnoticed"));
         }
     }
 }

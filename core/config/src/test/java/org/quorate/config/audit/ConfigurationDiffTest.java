@@ -75,6 +75,19 @@ final class ConfigurationDiffTest {
         assertThat(diff.warnings()).anyMatch(warning -> warning.contains("'config_version: 5'"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, distributes a file with the same version", "3, does not distribute", "0, does not distribute"})
+    void onlyALowerVersionKeepsTheFileFromBeingDistributed(int version, String consequence) throws Exception {
+        String changed =
+                edited("secauth: on", "secauth: on\ntoken: 5000", "config_version: 4", "config_version: " + version);
+
+        assertThat(diff(SampleConfigurations.GOOD, changed).warnings())
+                .filteredOn(warning -> warning.startsWith("config_version was not increased"))
+                .singleElement()
+                .asString()
+                .contains(consequence);
+    }
+
     @Test
     void aChangeOfSeveralVotesGetsAWarningEvenIfTheirSumStays() throws Exception {
         String moved = edited("nodeid: 2", "nodeid: 2\nquorum_votes: 0", "nodeid: 3", "nodeid: 3\nquorum_votes: 2");

@@ -28,7 +28,7 @@ public final class SharedConfigNotAppliedCheck extends HealthCheck {
     public SharedConfigNotAppliedCheck() {
         super("QR-CONF-021", DoctorCheckStage.IDENTITY, "An edit of /etc/pve/corosync.conf has not taken effect", """
                 The cluster does not run with the corosync.conf in /etc/pve. The file is missing or has a syntax error, its
-                config_version was not raised, or a node has refused it or rolled it back. Every later change, such as a join, starts
+                config_version is too low, or a node has refused it or rolled it back. Every later change, such as a join, starts
                 from that file, and a node that restarts may load it alone. The suggested command either raises the version, if the
                 change can be rolled back automatically, or saves the file in /root and puts the configuration in force back.
                 """);
@@ -98,7 +98,7 @@ public final class SharedConfigNotAppliedCheck extends HealthCheck {
                     exam,
                     shared,
                     keys,
-                    report(exam, shared, "was edited without raising config_version, so it has not taken effect")
+                    report(exam, shared, "was edited without raising config_version, and has not taken effect")
                             .because(comparison));
         } else if (wanted.version() > running.version()
                 && shared.ageMs(shared.view().confChangedMs()) > SharedTree.SPREADING_MS
@@ -122,7 +122,7 @@ public final class SharedConfigNotAppliedCheck extends HealthCheck {
                 .toList();
     }
 
-    /** Quorate's pmxcfs also applies a file with the same version, which takes a few seconds. */
+    /** pmxcfs also applies a file with the same version, which takes a few seconds. */
     private static boolean isBeingReloaded(SharedTree shared, CorosyncSettings running) {
         return shared.settings().version() == running.version()
                 && shared.ageMs(shared.view().confChangedMs()) < RELOAD_MS;

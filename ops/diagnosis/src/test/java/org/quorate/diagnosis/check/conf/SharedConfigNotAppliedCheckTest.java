@@ -13,7 +13,7 @@ class SharedConfigNotAppliedCheckTest {
     void aHarmlessEditGetsAHigherVersion() {
         Finding finding =
                 FakeMounts.edited("totem.join", "60").first(new SharedConfigNotAppliedCheck(), Severity.WARNING);
-        assertThat(finding.headline()).contains("without raising config_version");
+        assertThat(finding.headline()).contains("without raising config_version, and has not");
         assertThat(finding.command()).contains("\\1 4/' /etc/pve/corosync.conf >");
     }
 
