@@ -140,6 +140,20 @@ public final class SimulatedPmxcfsProcess {
         return writing.progress().map(ReplicationProgress::newerFilesOn).orElse(List.of());
     }
 
+    /** Returns whether a write would complete now, provided that the ring orders messages. */
+    public boolean takesWrites() {
+        // Stalls are counted in whole seconds, so a count of 1 can be a call that has only just begun.
+        return isQuorate()
+                && !isPaused()
+                && !tree.hasFailed()
+                && (!needsMajority() || machine.all().isMajority(members()))
+                && writing.progress()
+                        .filter(now -> now.mode() == SyncMode.SYNCED
+                                && now.newerFilesOn().isEmpty()
+                                && now.stalledSeconds() <= 1)
+                        .isPresent();
+    }
+
     String waitReason() {
         return writing.progress().map(ReplicationProgress::reason).orElse("");
     }

@@ -71,6 +71,9 @@ public final class ScenarioRun {
         /** Called when the run begins. */
         void onCluster(SimulatedCluster started);
 
+        /** Called before that if the scenario has cluster file systems. */
+        default void onFileSystems(FileSystemSimulation files) {}
+
         void onStep(ScenarioStep step);
 
         /** Called with a remark about a node, such as the result of an action. */
@@ -244,6 +247,9 @@ public final class ScenarioRun {
     /** Starts everything but the HA stack, and schedules these steps. */
     void begin(List<ScenarioStep> steps) {
         if (listener != null) {
+            if (files != null) {
+                listener.onFileSystems(files);
+            }
             listener.onCluster(cluster);
         }
         cluster.startAll();

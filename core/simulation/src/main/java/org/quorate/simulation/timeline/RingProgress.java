@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.quorate.base.RingId;
 import org.quorate.base.wire.Endian;
 import org.quorate.config.LinkParameters;
@@ -53,8 +54,13 @@ final class RingProgress {
         }
     }
 
-    boolean canAnyNodeWrite() {
-        return ringOfNode.values().stream().distinct().anyMatch(Ring::canWrite);
+    /** Returns the quorate members of the rings that can order messages. */
+    Stream<SimulatedNode> writers() {
+        return ringOfNode.values().stream()
+                .distinct()
+                .filter(Ring::ordersMessages)
+                .flatMap(ring -> ring.members.stream())
+                .filter(SimulatedNode::isQuorate);
     }
 
     private final class Ring {
@@ -85,7 +91,7 @@ final class RingProgress {
             }
         }
 
-        boolean canWrite() {
+        boolean ordersMessages() {
             for (int i = 0; i < members.size(); i++) {
                 SimulatedNode member = members.get(i);
                 SimulatedNode next = members.get((i + 1) % members.size());
@@ -93,7 +99,7 @@ final class RingProgress {
                     return false;
                 }
             }
-            return members.stream().anyMatch(SimulatedNode::isQuorate);
+            return true;
         }
 
         private boolean takesPart(SimulatedNode member) {

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.engine.NodeEvent;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
+import org.quorate.simulation.files.FileSystemSimulation;
+import org.quorate.simulation.files.SimulatedPmxcfsProcess;
 import org.quorate.simulation.scenario.ScenarioAction;
 import org.quorate.simulation.scenario.ScenarioRun;
 import org.quorate.simulation.scenario.ScenarioStep;
@@ -28,6 +30,7 @@ public final class SimulationTimeline implements ScenarioRun.StepListener {
     private final List<Entry> entries = new ArrayList<>();
     private final SortedMap<Long, Integer> deliveriesPerSecond = new TreeMap<>();
     private @Nullable SimulatedCluster cluster;
+    private @Nullable FileSystemSimulation files;
     private long endNanos;
 
     /** When the current outage began, or -1 if there is none. */
@@ -68,8 +71,21 @@ public final class SimulationTimeline implements ScenarioRun.StepListener {
         sampleOutage(started);
     }
 
+    @Override
+    public void onFileSystems(FileSystemSimulation started) {
+        files = started;
+    }
+
+    private boolean takesWrites(SimulatedNode node) {
+        if (files == null) {
+            return true;
+        }
+        SimulatedPmxcfsProcess process = files.machine(node.nodeId()).process();
+        return process != null && process.takesWrites();
+    }
+
     private void sampleOutage(SimulatedCluster running) {
-        if (rings.canAnyNodeWrite()) {
+        if (rings.writers().anyMatch(this::takesWrites)) {
             endOutage();
         } else if (outageFromNanos < 0) {
             outageFromNanos = now();
@@ -251,7 +267,7 @@ public final class SimulationTimeline implements ScenarioRun.StepListener {
         return total;
     }
 
-    /** A period in which no node could write, because each ring lacked quorum or was stalled. */
+    /** A period in which no node could write, because its ring lacked quorum or was stalled, or its file system took no writes. */
     public record Outage(long fromNanos, long toNanos) {
         public long nanos() {
             return toNanos - fromNanos;

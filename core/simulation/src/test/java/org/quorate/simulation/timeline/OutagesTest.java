@@ -36,6 +36,8 @@ class OutagesTest {
             strings = {
                 "nodes 1",
                 "nodes 9",
+                "files 2",
+                "files 1\nat 20s files 3 stopped",
                 "at 1s drift 1 by -200000ppm",
                 "at 10s latency 150ms",
                 "links 2\nat 20s cut on link 1"
@@ -67,6 +69,38 @@ class OutagesTest {
                         "links 2\ntotem fast_recovery: no\nat 20s cut on link 0\nat 50s check unchanged since 15s"))
                 .isNotEmpty()
                 .allMatch(outage -> outage.fromNanos() >= 20 * SECOND && outage.toNanos() < 25 * SECOND);
+    }
+
+    @Test
+    void aQuorateNodeThatWaitsForNewerFilesEndsNoOutage() throws ScenarioSyntaxException {
+        List<Outage> outages = outagesOf("""
+                nodes 2
+                quorum device.model: net
+                quorum device.votes: 1
+                quorum device.net.host: first
+                quorum device.net.algorithm: ffsplit
+                files 1
+                at 20s kill 1
+                at 20s kill 2
+                at 25s start 1
+                """);
+
+        assertThat(timeline.quorumOutages().getLast().toNanos()).isLessThan(55 * SECOND);
+        assertThat(outages).containsExactly(new Outage(20 * SECOND, 60 * SECOND));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"killed", "paused"})
+    void aRingWithoutWorkingFileSystemsEndsNoOutage(String fault) throws ScenarioSyntaxException {
+        assertThat(outagesOf("files 1\nat 20s files 1 %1$s\nat 20s files 2 %1$s\nat 20s files 3 %1$s".formatted(fault)))
+                .containsExactly(new Outage(20 * SECOND, 60 * SECOND));
+    }
+
+    @Test
+    void oneFileSystemOfThreeIsNoMajority() throws ScenarioSyntaxException {
+        assertThat(outagesOf("files 1 majority\nat 20s files 1 killed\nat 20s files 2 killed"))
+                .singleElement()
+                .matches(outage -> outage.nanos() > 39 * SECOND);
     }
 
     @Test
