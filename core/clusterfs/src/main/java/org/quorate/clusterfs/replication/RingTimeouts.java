@@ -31,11 +31,16 @@ public record RingTimeouts(long token, long consensus) {
 
     /** Returns for how many seconds the loss of a node may hold up writes (docs/internals/filesystem-guarantees.md#the-call-timeout, "The call timeout"). */
     public long recoverySeconds(QdeviceTimeouts device) {
+        return Math.min(outageSeconds(device.timeout()), LONGEST_SECONDS);
+    }
+
+    /** Returns the same without the upper limit, for a wait that is not a single call. */
+    public long outageSeconds(long deviceTimeoutMillis) {
         // The eviction takes token + consensus. The second token timeout is a margin that grows with the cluster,
         // as the hold of an idle token and the exchange do.
         long ringMillis = 2 * token + consensus;
         // The new ring may wait until qnetd has evicted the node too, 1.2 timeouts after the loss.
-        long deviceMillis = 2 * device.timeout();
-        return Math.min(Math.ceilDiv(Math.max(ringMillis, deviceMillis) + EXCHANGE_MILLIS, 1000), LONGEST_SECONDS);
+        long deviceMillis = 2 * deviceTimeoutMillis;
+        return Math.ceilDiv(Math.max(ringMillis, deviceMillis) + EXCHANGE_MILLIS, 1000);
     }
 }

@@ -33,12 +33,6 @@ import org.quorate.management.spi.FileAccess;
  */
 public final class NodeReconciler {
     /**
-     * How long a joining node may stay outside the ring before its join is rolled back. This is twice the time that the
-     * node waits for quorum.
-     */
-    private static final Duration PROBATION = Duration.ofMinutes(2);
-
-    /**
      * The age at which a temporary file is deleted. No write takes this long, even if the clocks of the nodes differ.
      */
     private static final Duration TEMPORARY_LIFE = Duration.ofHours(1);
@@ -165,7 +159,9 @@ public final class NodeReconciler {
             watchedSinceNanos = managedHost.time().nanoTime();
             return;
         }
-        ifFree(managedHost.time().nanoTime() - watchedSinceNanos > PROBATION.toNanos(), () -> {
+        // The joining node gives up and rolls its join back by itself after half of this time.
+        Duration probation = Duration.ofSeconds(2L * managedHost.ringSeconds());
+        ifFree(managedHost.time().nanoTime() - watchedSinceNanos > probation.toNanos(), () -> {
             try (CorosyncConfTransaction change = CorosyncConfTransaction.begin(managedHost, log)) {
                 if (PendingJoin.current(managedHost).equals(Optional.of(now)) && !now.isInRing(managedHost)) {
                     log.warn("node '" + now.node() + "' did not become a member in time; rolling back its join");

@@ -36,7 +36,6 @@ public final class ClusterCreation {
             .optional("token-coefficient", ParameterFormat.atLeast(0));
 
     private static final int TOKEN_COEFFICIENT_MS = 125;
-    private static final int START_SECONDS = 60;
 
     private final ManagedHost managedHost;
     private final FileAccess files;
@@ -119,7 +118,7 @@ public final class ClusterCreation {
         files.replace(StandardPaths.COROSYNC_CONF, conf.toBytes(), "rw-r--r--");
         operator.print("Restart corosync and cluster filesystem");
         managedHost.programs().must("systemctl", "restart", "pve-cluster", "corosync");
-        etcPve.awaitWritable(START_SECONDS);
+        etcPve.awaitWritable();
         new HaManagerUnits(managedHost).resume();
     }
 

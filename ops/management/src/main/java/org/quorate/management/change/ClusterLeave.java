@@ -117,7 +117,12 @@ public final class ClusterLeave {
             operator.print("asking node '" + other.name() + "' to remove this node");
             try {
                 new PeerApiClient(managedHost)
-                        .call(other, PeerApi.CHANGE_SECONDS, "DELETE", "/cluster/config/nodes/" + name, Map.of());
+                        .call(
+                                other,
+                                managedHost.ringSeconds(PeerApi.CHANGE_SECONDS),
+                                "DELETE",
+                                "/cluster/config/nodes/" + name,
+                                Map.of());
             } catch (IOException e) {
                 throw new OperationException(OperationException.of(e).text() + "\nRun 'pvecm delnode " + name
                         + "' on another node, then this command again.");

@@ -89,7 +89,7 @@ public final class ConfigRolloutVerifier {
      */
     void require(EditableCorosyncConf conf, Set<Integer> links) throws IOException {
         List<String> lacks = new ArrayList<>();
-        boolean isMet = managedHost.time().waitUntil(PATIENCE_SECONDS, () -> {
+        boolean isMet = managedHost.time().waitUntil(managedHost.ringSeconds(PATIENCE_SECONDS), () -> {
             lacks.clear();
             for (NodelistEntry node : conf.nodes()) {
                 addProblems(node, conf, links, lacks);

@@ -29,8 +29,6 @@ public final class ExpectedVotesOverride {
     /** A marker file with the version of corosync.conf whose reload is about to cost this partition its quorum. */
     private static final Path PENDING = StandardPaths.PMXCFS_RUN.resolve("expected-votes-pending");
 
-    private static final int WRITABLE_SECONDS = 30;
-
     /** A reload takes the quorum within one rotation of the token. */
     private static final int RECOUNT_SECONDS = 20;
 
@@ -174,7 +172,7 @@ public final class ExpectedVotesOverride {
             files.write(LOWERED, Integer.toString(preview.present));
         }
         corosyncControl.setExpectedVotes(expected);
-        etcPve.awaitWritable(WRITABLE_SECONDS);
+        etcPve.awaitWritable();
         operator.print("Quorum needs " + preview.quorum + " of " + expected + " votes now, and " + EtcPve.ROOT
                 + " is writable.");
         if (isLowered) {

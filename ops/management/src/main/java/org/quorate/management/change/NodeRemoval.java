@@ -33,8 +33,6 @@ import org.quorate.management.spi.FileAccess;
  * so an interrupted command can be run again.
  */
 public final class NodeRemoval {
-    private static final int RING_SECONDS = 60;
-
     private final ManagedHost managedHost;
     private final FileAccess files;
     private final EtcPve etcPve;
@@ -196,7 +194,7 @@ public final class NodeRemoval {
                 // A reload also resets votes that were set at run time.
                 change.publish(_ -> {});
             }
-            etcPve.awaitWritable(RING_SECONDS);
+            etcPve.awaitWritable();
         }
         // The master may have placed a service on the node while it lost its votes.
         requireNoHaDuties(node);
@@ -205,11 +203,13 @@ public final class NodeRemoval {
             corosyncControl.kill(node.id(), "removed by pvecm delnode; run 'pvecm leave' here");
             if (!managedHost
                     .time()
-                    .waitUntil(RING_SECONDS, () -> !corosyncControl.members().contains(node.id()))) {
+                    .waitUntil(
+                            managedHost.ringSeconds(),
+                            () -> !corosyncControl.members().contains(node.id()))) {
                 throw new OperationException(
                         "node '" + node.name() + "' is still a member; switch it off, and run this command again");
             }
-            etcPve.awaitWritable(RING_SECONDS);
+            etcPve.awaitWritable();
         } else if (operator.wantsClassic()) {
             operator.warn("Could not kill node (error = CS_ERR_NOT_EXIST)");
         }

@@ -32,8 +32,6 @@ public final class NodeRename {
     /** A file that holds the old name until the rename is complete. */
     private static final Path FORMER = StandardPaths.PMXCFS_STATE.resolve("renamed-from");
 
-    private static final int START_SECONDS = 60;
-
     private final ManagedHost managedHost;
     private final FileAccess files;
     private final EtcPve etcPve;
@@ -73,7 +71,7 @@ public final class NodeRename {
             }
             moveFiles(old, name, operator);
             managedHost.programs().must("systemctl", "restart", "pve-cluster");
-            etcPve.awaitWritable(START_SECONDS);
+            etcPve.awaitWritable();
             manager.resume();
             new NodeFileGenerator(managedHost).update(true, "", operator);
             new SshKeys(managedHost).forgetFormerName(old, operator);

@@ -48,8 +48,6 @@ public final class QdeviceSetup {
             .optional("invite", ParameterFormat.TEXT)
             .flag("second");
 
-    private static final int VOTE_SECONDS = 60;
-
     /** The time that pmxcfs gets to find out, after it has gained quorum, whether its files may be stale. */
     private static final int EXCHANGE_SECONDS = 2;
 
@@ -159,7 +157,7 @@ public final class QdeviceSetup {
             share.follow(operator);
             // If nodes are off, quorum is lost until the vote of the QDevice counts. The lock cannot be released before
             // that.
-            boolean _ = managedHost.time().waitUntil(VOTE_SECONDS, etcPve::isQuorate);
+            boolean _ = managedHost.time().waitUntil(managedHost.ringSeconds(), etcPve::isQuorate);
         }
         corosyncControl
                 .absent(conf)
@@ -269,8 +267,9 @@ public final class QdeviceSetup {
             return;
         }
         operator.begin("waiting for the QDevice's vote...");
-        boolean votes =
-                managedHost.time().waitUntil(VOTE_SECONDS, () -> withoutVote().isEmpty());
+        boolean votes = managedHost
+                .time()
+                .waitUntil(managedHost.ringSeconds(), () -> withoutVote().isEmpty());
         operator.print(votes ? "OK" : "");
         if (!votes) {
             throw new OperationException("the QDevice is set up, but does not vote on nodes " + withoutVote()
@@ -326,7 +325,7 @@ public final class QdeviceSetup {
                         new ExpectedVotesOverride(managedHost).lowerAfterReload(nodes.size(), operator);
                     }
                 }
-                etcPve.awaitWritable(VOTE_SECONDS);
+                etcPve.awaitWritable();
                 share.dropFromTree();
             }
             for (RemoteHost node : managedHost.files().text(REMOVING).equals(SHARED) ? nodes.subList(0, 1) : nodes) {
@@ -353,7 +352,7 @@ public final class QdeviceSetup {
         if (!giveUpFilesOfAbsentNodes()) {
             etcPve.requireCurrentFiles();
         }
-        etcPve.awaitWritable(VOTE_SECONDS);
+        etcPve.awaitWritable();
     }
 
     /**

@@ -6,6 +6,8 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.host.StandardPaths;
@@ -24,15 +26,20 @@ import org.quorate.management.spi.FileAccess;
  * <ul>
  *   <li>The lock is renewed with the noted mtime before it is taken over or removed. The file system refuses that for a
  *       directory of another node or of a later second, and otherwise keeps the lock from expiring for 120 s.
- *   <li>The note is deleted before the rmdir. No note therefore outlives a release, after which this node could create
- *       the directory again within the same second. After an expiry, this node's clock has advanced by 120 s.
- *   <li>A mkdir that fails leaves no note. If it took effect nevertheless, nobody holds that lock, and it expires.
+ *   <li>A note outlives its directory only once its second has passed. Otherwise another program on this node could
+ *       create the directory again with the same mtime, and we would remove that program's lock.
+ *   <li>A mkdir that fails leaves no note, because the directory may be another program's. If the mkdir took effect
+ *       nevertheless, nobody holds that lock, and it expires.
  * </ul>
  */
 public final class ClusterWideLock implements AutoCloseable {
     private static final String NOTE = "lock-";
 
+    /** After this time pmxcfs gives a new directory a later mtime, although its clock may lag by a tick of the kernel. */
+    private static final Duration MTIME_STEP = Duration.ofMillis(1050);
+
     private final FileAccess files;
+    private final InstantSource clock;
     private final String id;
     private final LockDirectory directory;
     private final Path note;
@@ -41,6 +48,7 @@ public final class ClusterWideLock implements AutoCloseable {
     private ClusterWideLock(ManagedHost managedHost, String id, OperatorConsole operator) {
         this(
                 managedHost.files(),
+                managedHost.time(),
                 id,
                 new LockDirectory.Mounted(
                         managedHost, EtcPve.PRIVATE.resolve("lock").resolve(id)),
@@ -48,8 +56,15 @@ public final class ClusterWideLock implements AutoCloseable {
                 operator);
     }
 
-    ClusterWideLock(FileAccess files, String id, LockDirectory directory, Path note, OperatorConsole operator) {
+    ClusterWideLock(
+            FileAccess files,
+            InstantSource clock,
+            String id,
+            LockDirectory directory,
+            Path note,
+            OperatorConsole operator) {
         this.files = files;
+        this.clock = clock;
         this.id = id;
         this.directory = directory;
         this.note = note;
@@ -62,7 +77,7 @@ public final class ClusterWideLock implements AutoCloseable {
         ClusterWideLock lock = new ClusterWideLock(managedHost, id, operator);
         if (!lock.tryToTake()) {
             operator.warn("trying to acquire cfs lock '" + id + "' ...");
-            if (!managedHost.time().waitUntil(LocalOperationLock.PATIENCE_SECONDS, lock::tryToTake)) {
+            if (!managedHost.time().waitUntil(managedHost.ringSeconds(), lock::tryToTake)) {
                 throw new OperationException("cfs-lock '" + id + "' error: got lock request timeout");
             }
         }
@@ -90,6 +105,14 @@ public final class ClusterWideLock implements AutoCloseable {
 
     private void release() throws IOException {
         FileTime made = renewIfOurs();
+        if (made != null && clock.instant().isAfter(made.toInstant().plus(MTIME_STEP))) {
+            // A change of the votes interrupts quorum while the rmdir is under way, or the command is killed. Without
+            // the note, all nodes would wait for the lock to expire. The rmdir can be repeated: if the first one takes
+            // effect late, it still precedes this node's next renewal, which then fails.
+            directory.delete();
+            files.deleteIfExists(note);
+            return;
+        }
         files.deleteIfExists(note);
         if (made == null) {
             return;
@@ -97,8 +120,7 @@ public final class ClusterWideLock implements AutoCloseable {
         try {
             directory.delete();
         } catch (AccessDeniedException noQuorum) {
-            // Only this error guarantees that nothing has changed. After any other error the rmdir may still take
-            // effect, and must not be repeated.
+            // Only this error guarantees that the directory is still ours.
             files.write(note, made.toString());
             throw noQuorum;
         }

@@ -49,7 +49,11 @@ public final class CorosyncConfTransaction implements AutoCloseable {
         write(next);
         if (!managedHost
                 .time()
-                .waitUntil(RELOAD_SECONDS, () -> managedHost.ring().version() >= next.version())) {
+                .waitUntil(
+                        managedHost.ringSeconds(RELOAD_SECONDS),
+                        () -> managedHost.ring().version() >= next.version())) {
+            // On a large ring the wait can outlast the lock. The rollback must not overwrite the next holder's version.
+            lock.renew();
             before.setVersion(next.version() + 1);
             write(before);
             throw new OperationException("the nodes did not accept version " + next.version()

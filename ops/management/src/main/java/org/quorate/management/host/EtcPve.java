@@ -84,7 +84,8 @@ public final class EtcPve {
     /**
      * Waits until a write has gone through all members, which proves that their copies of {@code /etc/pve} are in sync.
      */
-    public void awaitWritable(int seconds) throws IOException {
+    public void awaitWritable() throws IOException {
+        int seconds = managedHost.ringSeconds();
         if (!managedHost.time().waitUntil(seconds, () -> isQuorate() && takesAChange())) {
             throw new OperationException(ROOT + " is still not writable after " + seconds
                     + " s; see 'journalctl -u corosync -u pve-cluster'");

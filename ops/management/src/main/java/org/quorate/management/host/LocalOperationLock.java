@@ -15,12 +15,6 @@ import org.quorate.management.spi.FileAccess;
  * process exits.
  */
 public final class LocalOperationLock {
-    /**
-     * How long to wait for the lock. This is longer than the 10 s of Proxmox's pvecm, because an operation holds the
-     * lock until corosync has applied its change.
-     */
-    static final int PATIENCE_SECONDS = 60;
-
     private static final Path FILE = StandardPaths.PVECM_LOCK;
 
     private LocalOperationLock() {}
@@ -32,7 +26,8 @@ public final class LocalOperationLock {
         }
         operator.warn("trying to acquire lock...");
         List<FileAccess.Lock> taken = new ArrayList<>();
-        if (!managedHost.time().waitUntil(PATIENCE_SECONDS, () -> {
+        // Proxmox's pvecm waits for 10 s, but an operation here holds the lock until the ring runs with its change.
+        if (!managedHost.time().waitUntil(managedHost.ringSeconds(), () -> {
             FileAccess.Lock free = takeIfFree(managedHost);
             return free != null && taken.add(free);
         })) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.base.IpAddress;
 import org.quorate.base.RandomSource;
+import org.quorate.clusterfs.replication.RingTimeouts;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.host.ApiSettings;
@@ -51,8 +52,32 @@ public record ManagedHost(
         ClusterLogWriter clusterLog,
         PmxcfsControl pmxcfs,
         QdeviceCertificates deviceCertificates) {
+    private static final int RING_SECONDS = 60;
+
     public EtcPve etcPve() {
         return new EtcPve(this);
+    }
+
+    /** Returns how many seconds an operation waits for a new ring, or for a command that may be waiting for one. */
+    public int ringSeconds() {
+        return ringSeconds(RING_SECONDS);
+    }
+
+    /**
+     * Returns how many seconds an operation waits for something that the loss of a node can hold up. This is the rule of
+     * the call timeout of {@code /etc/pve}, with another minimum and without a maximum.
+     */
+    public int ringSeconds(int minimum) {
+        try {
+            RingTimeouts timeouts = new RingTimeouts(
+                    ring.number(RingTimeouts.TOKEN_KEY).orElse(0L),
+                    ring.number(RingTimeouts.CONSENSUS_KEY).orElse(0L));
+            long deviceTimeout = ring.number("quorum.device.timeout").orElse(0L);
+            return (int) Math.max(minimum, timeouts.outageSeconds(deviceTimeout));
+        } catch (OperationException noRing) {
+            // The node is standalone, or its corosync has failed, which the wait itself reports.
+            return minimum;
+        }
     }
 
     /** Returns the host name without its domain, which is the name of the node. */

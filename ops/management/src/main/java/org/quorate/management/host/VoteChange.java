@@ -16,8 +16,6 @@ import org.quorate.management.spi.CorosyncControl;
  * quorum. It is therefore used only for a node that is in every majority.
  */
 public final class VoteChange {
-    private static final int RING_SECONDS = 60;
-
     /**
      * How long to wait for the votes to be recounted. The messages of votequorum follow a reload within one rotation of
      * the token.
@@ -46,7 +44,7 @@ public final class VoteChange {
         }
         while (conf.requiredNode(name).votes() != wanted) {
             conf = step(conf, conf.requiredNode(name), wanted);
-            managedHost.etcPve().awaitWritable(RING_SECONDS);
+            managedHost.etcPve().awaitWritable();
         }
     }
 
@@ -96,7 +94,8 @@ public final class VoteChange {
         corosyncControl.setVotes(voter.id(), 2);
         if (!managedHost
                 .time()
-                .waitUntil(RING_SECONDS, () -> corosyncControl.votes().quorum() > 1)) {
+                .waitUntil(
+                        managedHost.ringSeconds(), () -> corosyncControl.votes().quorum() > 1)) {
             throw new OperationException("node '" + voter.name() + "' has gone offline");
         }
         corosyncControl.setVotes(node.id(), 1);

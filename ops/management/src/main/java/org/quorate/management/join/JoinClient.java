@@ -32,7 +32,6 @@ import org.quorate.management.spi.PeerApi;
  */
 public final class JoinClient {
     private static final String API_VERSION = "/cluster/config/apiversion";
-    private static final int QUORUM_SECONDS = 60;
     /** How long to wait while other nodes are joining, or until their pending joins expire. */
     private static final int TURN_SECONDS = 600;
 
@@ -286,13 +285,14 @@ public final class JoinClient {
         new StartupConfigFetcher(managedHost).forgetRemoval();
         new JoinBackup(managedHost).startServices();
         operator.begin("waiting for quorum...");
+        int seconds = managedHost.ringSeconds();
         // A node with many votes is quorate by itself, and must not write before it has received the cluster's files.
         boolean isIn = managedHost
                 .time()
-                .waitUntil(QUORUM_SECONDS, () -> managedHost.etcPve().isQuorate() && files.isDirectory(EtcPve.NODES));
+                .waitUntil(seconds, () -> managedHost.etcPve().isQuorate() && files.isDirectory(EtcPve.NODES));
         operator.print(isIn ? "OK" : "");
         if (!isIn) {
-            throw new OperationException("this node has not joined the cluster after " + QUORUM_SECONDS
+            throw new OperationException("this node has not joined the cluster after " + seconds
                     + " s; 'journalctl -u corosync -u pve-cluster' shows the cause");
         }
     }

@@ -38,8 +38,6 @@ import org.quorate.management.spi.PeerApi;
 public final class JoinRecoveryLog {
     private static final Path FILE = StandardPaths.PMXCFS_STATE.resolve("join.json");
 
-    private static final int WRITABLE_SECONDS = 60;
-
     private final ManagedHost managedHost;
     private final ObjectNode json;
     private final OperatorConsole operator;
@@ -143,7 +141,7 @@ public final class JoinRecoveryLog {
     }
 
     void becomeMember() throws IOException {
-        managedHost.etcPve().awaitWritable(WRITABLE_SECONDS);
+        managedHost.etcPve().awaitWritable();
         managedHost.files().replace(FILE, json.deepCopy().put("member", true).toString(), "rw-------");
         json.put("member", true);
     }

@@ -233,9 +233,12 @@ public final class JoinServer {
 
     /** Lists the node without a vote, and returns the authkey and corosync.conf. */
     public JsonNode admit(ValidatedParameters parameters, String user) throws IOException {
+        // A second joining node asks every second while the first one changes the ring and the votes. If each request
+        // took the lock, an interrupted mkdir or rmdir could leave it behind, and both joins would wait for it to
+        // expire.
+        requireNoOtherJoin(parameters.text("node"));
         if (!etcPve.isQuorate() && needsNoQuorum(parameters) && !JoinToken.isUser(user)) {
             // Nothing is written, and without quorum no other node can write.
-            requireNoOtherJoin(parameters.text("node"));
             operator.print("replacing node " + entry(parameters).name());
             return joinResponse(etcPve.conf());
         }

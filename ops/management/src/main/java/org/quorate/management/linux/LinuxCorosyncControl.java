@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.quorate.client.Cluster;
@@ -70,11 +71,11 @@ final class LinuxCorosyncControl implements CorosyncControl {
     }
 
     @Override
-    public long version() throws OperationException {
+    public Optional<Long> number(String key) throws OperationException {
         return query(cluster -> cluster.configuration()
-                .get("totem.config_version")
-                .map(CmapValue::asLong)
-                .orElse(0L));
+                .get(key)
+                .filter(value -> value.type().isInteger())
+                .map(CmapValue::asLong));
     }
 
     @Override

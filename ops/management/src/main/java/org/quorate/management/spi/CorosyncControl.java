@@ -2,6 +2,7 @@ package org.quorate.management.spi;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.quorate.client.VoteInfo;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.EditableCorosyncConf;
@@ -29,8 +30,13 @@ public interface CorosyncControl {
     /** Returns the numbers of the connected links for each of the {@link #members}. */
     Map<Integer, List<Integer>> connectedLinks() throws OperationException;
 
+    /** Returns the value of a key in cmap, unless it is missing or is no integer. */
+    Optional<Long> number(String key) throws OperationException;
+
     /** Returns the {@code config_version} that it runs with. */
-    long version() throws OperationException;
+    default long version() throws OperationException {
+        return number("totem.config_version").orElse(0L);
+    }
 
     /** Returns whether it has loaded {@code totem.secondary_keyfile}, which the C implementation and older releases ignore. */
     boolean hasSecondaryKey() throws OperationException;

@@ -36,6 +36,7 @@ class ClusterWideLockTest {
         FileTime mtime = SECOND;
         boolean isQuorate = true;
         boolean answersBusy;
+        boolean dropsRmdir;
         Runnable afterStat = () -> {};
         Runnable afterRenewal = () -> {};
 
@@ -82,6 +83,10 @@ class ClusterWideLockTest {
             if (!isQuorate) {
                 throw new AccessDeniedException("lock");
             }
+            if (dropsRmdir) {
+                dropsRmdir = false;
+                throw new FileSystemException("lock", null, "Operation not permitted");
+            }
             holder = Holder.NOBODY;
             answer();
         }
@@ -101,13 +106,15 @@ class ClusterWideLockTest {
     }
 
     private final FakeDirectory directory = new FakeDirectory();
+    private Instant now = SECOND.toInstant().plusMillis(999);
 
     @TempDir
     @SuppressWarnings("NullAway.Init") // JUnit sets this field.
     private Path run;
 
     private ClusterWideLock command() {
-        return new ClusterWideLock(LinuxManagedHost.INSTANCE.files(), "id", directory, run.resolve("note"), line -> {});
+        return new ClusterWideLock(
+                LinuxManagedHost.INSTANCE.files(), () -> now, "id", directory, run.resolve("note"), line -> {});
     }
 
     private ClusterWideLock held() throws IOException {
@@ -147,6 +154,37 @@ class ClusterWideLockTest {
         assertThat(command().tryToTake()).isFalse();
         command().close();
         assertThat(directory.holder).isEqualTo(next);
+    }
+
+    @Test
+    void anRmdirThatFailedInALaterSecondIsRepeated() throws IOException {
+        ClusterWideLock lock = held();
+        now = now.plusSeconds(1);
+        directory.dropsRmdir = true;
+        lock.close();
+        assertThat(directory.holder).isEqualTo(Holder.THIS_COMMAND);
+
+        command().close();
+        assertThat(directory.holder).isEqualTo(Holder.NOBODY);
+        assertThat(run).isEmptyDirectory();
+    }
+
+    /** The first rmdir takes effect just after the second attempt has found its own directory. */
+    @ParameterizedTest
+    @EnumSource(names = {"OTHER_PROGRAM_ON_THIS_NODE", "OTHER_NODE"})
+    void aRepeatedRmdirSparesTheNextLock(Holder next) throws IOException {
+        ClusterWideLock lock = held();
+        now = now.plusSeconds(1);
+        directory.dropsRmdir = true;
+        lock.close();
+        directory.afterStat =
+                () -> directory.passTo(next, FileTime.from(SECOND.toInstant().plusSeconds(1)));
+
+        command().close();
+        assertThat(command().tryToTake()).isFalse();
+        command().close();
+        assertThat(directory.holder).isEqualTo(next);
+        assertThat(run).isEmptyDirectory();
     }
 
     @Test

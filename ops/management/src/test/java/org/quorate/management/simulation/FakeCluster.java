@@ -40,6 +40,8 @@ final class FakeCluster {
     final RandomSource random;
     final TestKeys keys;
     boolean isQnetdUp = true;
+    /** For how long the eviction of a node holds up each reload, and the departure of a killed node. */
+    Duration ringDelay = Duration.ZERO;
     /** A counter that grows with every change of a file, a unit or a ring. */
     long changes;
 

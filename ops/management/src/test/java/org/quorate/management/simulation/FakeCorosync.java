@@ -18,6 +18,7 @@ import org.quorate.base.log.Log;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.Member;
 import org.quorate.config.cmap.Cmap;
+import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.reading.ConfigurationReload;
 import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.config.reading.ReloadResult;
@@ -97,6 +98,10 @@ final class FakeCorosync {
 
     long version() {
         return Objects.requireNonNull(cmap.get("totem.config_version")).asLong();
+    }
+
+    Optional<Long> number(String key) {
+        return Optional.ofNullable(cmap.get(key)).map(CmapValue::asLong);
     }
 
     VotequorumInfo info(int nodeId) {

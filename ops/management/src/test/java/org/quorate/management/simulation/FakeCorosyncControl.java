@@ -2,6 +2,7 @@ package org.quorate.management.simulation;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.base.StatusCode;
@@ -60,8 +61,8 @@ record FakeCorosyncControl(FakeNode node) implements CorosyncControl {
     }
 
     @Override
-    public long version() throws OperationException {
-        return corosync().version();
+    public Optional<Long> number(String key) throws OperationException {
+        return corosync().number(key);
     }
 
     @Override
@@ -81,13 +82,16 @@ record FakeCorosyncControl(FakeNode node) implements CorosyncControl {
 
     @Override
     public void kill(int id, String reason) throws OperationException {
-        corosync().ring.stream()
+        FakeNode victim = corosync().ring.stream()
                 .filter(member -> member.id == id)
                 .findFirst()
                 .orElseThrow(() -> new OperationException("corosync: no such member"))
-                .node
-                .units
-                .stop("corosync");
+                .node;
+        if (node.cluster.ringDelay.isZero()) {
+            victim.units.stop("corosync");
+        } else {
+            node.cluster.after(node.cluster.ringDelay, () -> victim.units.stop("corosync"));
+        }
     }
 
     private void deliver(StatusCode status) throws OperationException {

@@ -188,7 +188,7 @@ final class FakePmxcfs implements PmxcfsControl {
         if (corosync != null
                 && (isWriter || corosync.ring.stream().anyMatch(member -> member.version() == version))
                 && corosync.ring.stream().anyMatch(member -> member.version() < version)) {
-            node.cluster.after(RELOAD_DELAY, corosync::reloadRingIfBehind);
+            node.cluster.after(RELOAD_DELAY.plus(node.cluster.ringDelay), corosync::reloadRingIfBehind);
         }
     }
 
