@@ -127,9 +127,6 @@ final class Fencing {
     }
 
     private boolean takeLock(String node) {
-        if (env.policy().demandsProof() && judge.hasAgentLockExpired(node)) {
-            env.locks().remove(Locks.agent(node));
-        }
         if (env.locks().take(Locks.agent(node)) != Locks.Outcome.REFUSED) {
             return true;
         }
@@ -138,6 +135,9 @@ final class Fencing {
             return false;
         }
         env.clock().sleep(LOCK_REMOVAL_MILLIS);
+        if (judge.hasAgentLockExpired(node)) {
+            env.locks().remove(Locks.agent(node));
+        }
         return env.locks().take(Locks.agent(node)) != Locks.Outcome.REFUSED;
     }
 

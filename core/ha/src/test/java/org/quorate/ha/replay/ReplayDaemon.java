@@ -98,6 +98,11 @@ final class ReplayDaemon implements HaClock, HaLog, Locks, Watchdog {
     }
 
     @Override
+    public void remove(String name) {
+        hardware.locks.remove(name);
+    }
+
+    @Override
     public OptionalLong stamp(String name) {
         Hardware.Lock lock = hardware.locks.get(name);
         return lock == null ? OptionalLong.empty() : OptionalLong.of(lock.time());
