@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Exchanges heartbeats with the other guards. Every guard sends requests all the time, whether or not it wants a lease. */
 final class LeaseExchange {
-    /** The last reply of a peer, and the time of the request that it answered. */
+    /** A peer's reply to the newest request that it has answered, and the time of that request. */
     private record Contact(Heartbeat.Stamp stamp, long requestedAt, Heartbeat.@Nullable News news) {}
 
     final LeaseHolder holder = new LeaseHolder();
@@ -127,6 +127,7 @@ final class LeaseExchange {
             return;
         }
         Contact contact = contacts.get(reply.from());
+        // A slow link delivers an old reply last. It must not bring back old news, or make the peer look silent.
         if (contact == null || reply.request().millis() > contact.requestedAt()) {
             contacts.put(reply.from(), new Contact(reply.sent(), reply.request().millis(), reply.news()));
         }

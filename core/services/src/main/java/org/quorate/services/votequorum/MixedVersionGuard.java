@@ -95,6 +95,7 @@ final class MixedVersionGuard {
      * nodes 2 and 3, so it needs three out of four.
      */
     private long requiredForUnlistedVotes() {
+        // Without node IDs in the nodelist, every vote would look unlisted, so this rule is then off.
         long surplus = 0;
         for (NodeVotes node : nodeVoteTable.voters()) {
             if (node.isMember() && !nodeVoteTable.listedVotesByNode.isEmpty() && compareWithOwnVersion(node) != 0) {

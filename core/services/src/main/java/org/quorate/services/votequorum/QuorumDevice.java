@@ -83,6 +83,7 @@ public final class QuorumDevice {
         } else if (!QdeviceName.fits(newName)) {
             reply.accept(StatusCode.INVALID_PARAM);
         } else if (isRegistered()) {
+            // A QDevice that has crashed and restarted finds its registration still there.
             if (newName.equals(name)) {
                 reply.accept(StatusCode.OK);
                 return;
@@ -223,6 +224,7 @@ public final class QuorumDevice {
     }
 
     private @Nullable StatusCode refusal() {
+        // A reload has added a tie breaker beside a registered device. Each could give quorum to another half.
         if (!settings.deviceAllowed) {
             return StatusCode.ACCESS;
         }

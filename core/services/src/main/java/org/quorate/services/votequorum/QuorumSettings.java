@@ -23,7 +23,7 @@ final class QuorumSettings {
     boolean allowDownscale;
     boolean expectedVotesTracking;
 
-    /** Whether a quorum device may register. */
+    /** Whether a quorum device may register and vote. */
     boolean deviceAllowed = true;
 
     int deviceTimeoutMs = ConfigKeyValues.defaults().integer(QuorumConfigKeys.DEVICE_TIMEOUT_MS);
