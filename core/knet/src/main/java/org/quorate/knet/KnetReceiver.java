@@ -236,10 +236,7 @@ final class KnetReceiver {
      * counted past them. Only numbers from the same link are compared, because the duplicates on a slower link must still be dropped.
      */
     private void rewindIfBehind(Link link, int announcedSeq) {
-        if (announcedSeq == 0 || !rewindsWindow) {
-            return;
-        }
-        if (isLater(link.newestSeq, announcedSeq)) {
+        if (rewindsWindow && announcedSeq != 0 && isLater(link.newestSeq, announcedSeq)) {
             link.host.sender.rewind(announcedSeq);
         }
         link.newestSeq = announcedSeq;

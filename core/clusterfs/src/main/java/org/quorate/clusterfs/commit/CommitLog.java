@@ -19,6 +19,9 @@ import org.quorate.clusterfs.tree.Tree;
  * state to other members.
  */
 public final class CommitLog {
+    /** No cluster reaches this term number, so one at or above it is damage, and is ignored. */
+    public static final long TERM_LIMIT = 1L << 62;
+
     /** The file is rewritten when this many bytes have been appended to it. */
     private static final int COMPACT_AFTER_BYTES = 4 << 20;
 
@@ -157,7 +160,8 @@ public final class CommitLog {
 
     /** Agrees to take part in a term, so that no later group with this node chooses the same number. */
     public void promise(long number, LastTerm next) throws StoreException {
-        BrokenInvariantException.require(number >= promised, "the promised term never decreases", this);
+        BrokenInvariantException.require(
+                number >= promised || promised >= TERM_LIMIT, "the promised term never decreases", this);
         promised = number;
         setLastTerm(next);
     }

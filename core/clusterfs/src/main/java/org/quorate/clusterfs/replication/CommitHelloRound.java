@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.commit.CommitHello;
+import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.commit.CommitLogRecovery;
 import org.quorate.clusterfs.commit.CommitLogState;
 import org.quorate.clusterfs.commit.LastTerm;
@@ -150,8 +151,12 @@ final class CommitHelloRound {
 
     /** Returns the term that begins with this exchange, if the group may write. */
     CommitLogState.Term term() {
-        long promised =
-                hellos.values().stream().mapToLong(CommitHello::promised).max().orElse(0);
+        // A damaged number would overflow, and no later term could exceed it.
+        long promised = hellos.values().stream()
+                .mapToLong(CommitHello::promised)
+                .filter(number -> number < CommitLog.TERM_LIMIT)
+                .max()
+                .orElse(0);
         return new CommitLogState.Term(promised + 1, authority() == WriteAuthority.MAJORITY);
     }
 

@@ -378,11 +378,6 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         } else if (catchesUp()) {
             machine.restartExchange();
             return;
-        } else if (round.authority() != WriteAuthority.NONE && round.term().number() < log.promised()) {
-            // A damaged hello can make the number overflow. This member must not go back on its promise.
-            machine.log(Level.CRIT, "a member has announced an impossible term number - trigger resync");
-            machine.leave();
-            return;
         } else if (round.authority() != WriteAuthority.NONE) {
             promise();
             return;

@@ -166,7 +166,7 @@ public final class LastTermTable {
         TermState promised = TermState.of(next).with(state.joins()).informed(informed);
         // A writes alone, and B and C join it. They promise, but A fails before it has. A still takes itself for the
         // last member, so B and C must not write without it, although they are a majority.
-        return standing == CURRENT
+        return standing == CURRENT || term.members().size() == 1
                 ? promised
                 : withVoters(promised.doubting(term.members(), term.ofMinority()), term.layout());
     }

@@ -10,12 +10,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.RingId;
+import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.message.PmxcfsGroup;
 import org.quorate.clusterfs.node.SteppedFakeGroup.Member;
 import org.quorate.clusterfs.node.WriteQuorumRule.Count;
 import org.quorate.clusterfs.replication.QdeviceTimeouts;
 import org.quorate.clusterfs.replication.RingTimeouts;
-import org.quorate.clusterfs.replication.SyncMode;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.StoreException;
 
@@ -301,12 +301,26 @@ class StaleFilesTest extends SteppedGroupTestBase {
         assertThat(awaitedBy(c)).containsExactly(2);
     }
 
-    @Test
-    void aTermNumberThatOverflowsEndsTheMembershipAndBreaksNoInvariant() throws Exception {
-        c.restartWithPromise(Long.MAX_VALUE);
+    @ParameterizedTest
+    @ValueSource(longs = {Long.MAX_VALUE, Long.MAX_VALUE - 1, CommitLog.TERM_LIMIT - 1})
+    void aDamagedTermNumberStopsNobody(long number) throws Exception {
+        c.restartWithPromise(number);
         form(true, a, b, c);
-        assertThat(a.lines).contains("a member has announced an impossible term number - trigger resync");
-        assertThat(a.writing.mode(PmxcfsGroup.DCDB)).isEqualTo(SyncMode.LEAVE);
+        form(true, a, b);
+        form(true, a, b, c);
+        assertWrites(c);
+    }
+
+    @Test
+    void aLoneMemberThatWasOverriddenStillWaitsForTheVotersAfterAPowerFailure() throws Exception {
+        restartInTheWrongOrder();
+        group.formIn(ALL, a);
+        assertThat(a.writing.acceptStaleFiles()).isTrue();
+        group.deliverAll();
+        assertWrites(a);
+        a.restart();
+        group.formIn(List.of(1, 2), a);
+        assertThat(awaitedBy(a)).containsExactly(2, 3);
     }
 
     @ParameterizedTest(name = "after {0} s")

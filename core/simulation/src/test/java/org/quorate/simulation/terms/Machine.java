@@ -44,6 +44,10 @@ final class Machine {
     /** The nodes that voted beside this one when it failed, and that its disk did not show. */
     int unrecordedVoters;
 
+    /** What this node's record, or that of a node with which it has begun a term, has failed to show; null if nothing. */
+    @Nullable
+    LossCause unrecorded;
+
     boolean hasLentVote;
     boolean hasCommitted;
     boolean isUnbroken;
@@ -71,6 +75,7 @@ final class Machine {
         copy.writersElsewhere = writersElsewhere;
         copy.joinedOffDisk = joinedOffDisk;
         copy.unrecordedVoters = unrecordedVoters;
+        copy.unrecorded = unrecorded;
         copy.hasLentVote = hasLentVote;
         copy.hasCommitted = hasCommitted;
         copy.isUnbroken = isUnbroken;
@@ -92,7 +97,7 @@ final class Machine {
         return copy;
     }
 
-    record Key(int knows, int lateDisk, long rest) {}
+    record Key(int knows, int lateDisk, @Nullable LossCause unrecorded, long rest) {}
 
     /** Returns a value that is equal for equal states. */
     Key key() {
@@ -117,7 +122,7 @@ final class Machine {
             rest = rest << 1 | (flag ? 1 : 0);
         }
         // The multiplication is a bijection that spreads the bits for the hash table.
-        return new Key(knows.id, lateDisk == null ? -1 : lateDisk.id, rest * 0x9E3779B97F4A7C15L);
+        return new Key(knows.id, lateDisk == null ? -1 : lateDisk.id, unrecorded, rest * 0x9E3779B97F4A7C15L);
     }
 
     boolean isInIntactRing() {

@@ -182,7 +182,7 @@ final class World {
         Knowledge disk = machine.lateDisk;
         if (losesRecord && disk != null) {
             if (machine.hasLentVote && disk.number != machine.knows.number) {
-                causes.add(LossCause.UNRECORDED_DEPARTURE);
+                machine.unrecorded = LossCause.UNRECORDED_DEPARTURE;
             }
             if (!cluster.isMajority(disk.members) && disk.number != machine.knows.number) {
                 causes.add(LossCause.FORGOTTEN_JOIN);
@@ -205,7 +205,7 @@ final class World {
         if (machine.knows.last().isOpen()) {
             machine.unrecordedVoters |= isRecordLate ? machine.ring & machine.joinedOffDisk : 0;
             if (machine.hasLentVote && isRecordLate) {
-                causes.add(LossCause.UNRECORDED_DEPARTURE);
+                machine.unrecorded = LossCause.UNRECORDED_DEPARTURE;
             }
         }
         machine.knows = machine.knows.after(new TermEvent.Connected(DAEMON + 1));
@@ -330,6 +330,13 @@ final class World {
             number = Math.max(number, machines[node].knows.number);
         }
         number++;
+        for (int node : each(group)) {
+            if (machines[node].unrecorded != null) {
+                for (int member : each(promising)) {
+                    machines[member].unrecorded = machines[node].unrecorded;
+                }
+            }
+        }
         int ofMinority = those(group, machine -> !machine.isTermOfMajority);
         int[] reports = new int[cluster.size];
         for (int node : each(promising)) {
@@ -349,7 +356,7 @@ final class World {
                     machine.isTermOfMajority,
                     machine.isQuorate);
             machine.knows = machine.knows.after(promise, () -> event(promise));
-            for (int sender : each(areStatesDelivered ? promising : 0)) {
+            for (int sender : each(areStatesDelivered && Integer.bitCount(group) > 1 ? promising : 0)) {
                 machine.knows = machine.knows.after(
                         new State(sender, ring), () -> new TermEvent.PromiseSeen(sender, cluster.layout(ring, 0)));
             }
@@ -440,7 +447,19 @@ final class World {
                 machine.writersElsewhere |= group;
             }
             if ((machine.unrecordedVoters & ring & ~group) != 0) {
-                causes.add(LossCause.UNRECORDED_VOTER);
+                machine.unrecorded = LossCause.UNRECORDED_VOTER;
+            }
+        }
+    }
+
+    /** Raises the cause for which a group may write without the change, if one of its members has an incomplete record. */
+    private void noteUnrecorded() {
+        for (Machine machine : machines) {
+            if (isWritten && machine.unrecorded != null && machine.runsPmxcfs && machine.isInIntactRing()) {
+                int group = groupOf(machine.ring);
+                if (version(group) == 0 && mayWrite(group)) {
+                    causes.add(machine.unrecorded);
+                }
             }
         }
     }
@@ -461,6 +480,7 @@ final class World {
 
     /** Forgets what no later step can observe, so that more states are equal. Of the term numbers, only the order matters. */
     void normalize() {
+        noteUnrecorded();
         for (Machine machine : machines) {
             if (!machine.isInIntactRing() || !(machine.isQuorate || cluster.isHalf(machine.ring))) {
                 machine.ringBase = 0;
@@ -476,6 +496,7 @@ final class World {
         }
         if (isHealthy()) {
             for (Machine machine : machines) {
+                machine.unrecorded = null;
                 machine.unrecordedVoters = 0;
                 machine.writersElsewhere = 0;
                 machine.hasLentVote = false;
