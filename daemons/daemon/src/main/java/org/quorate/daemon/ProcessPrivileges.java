@@ -55,15 +55,6 @@ final class ProcessPrivileges {
                     setNice(nice);
                 }
             });
-        } else if (Runtime.getRuntime().availableProcessors() == 1) {
-            // The ring's thread preempts a compiler or a disk thread inside a critical section of the JVM, and then
-            // waits for it in sleeps too short to let it run. Without a second CPU, that starves the whole machine
-            // (docs/internals/real-time.md#priorities).
-            log.log(
-                    LogSubsystem.MAIN,
-                    Level.NOTICE,
-                    "Using nice -20 instead of SCHED_RR, because there is only one CPU");
-            setNice(CpuScheduling.HIGHEST_NICE);
         } else if (!becomeRealTime(moved || !system.moveToRootCgroup().equals("auto"))
                 && (moved || !system.moveToRootCgroup().equals("auto") || !retryInRootCgroup())) {
             setNice(CpuScheduling.HIGHEST_NICE);

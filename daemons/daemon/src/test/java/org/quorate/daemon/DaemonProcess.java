@@ -28,18 +28,12 @@ final class DaemonProcess implements AutoCloseable {
 
     static DaemonProcess startWithHeap(int mebibytes, Path directory, Path configuration, String... more)
             throws IOException {
-        return startWith(List.of("-Xmx" + mebibytes + "m"), directory, configuration, more);
-    }
-
-    static DaemonProcess startWith(List<String> jvmOptions, Path directory, Path configuration, String... more)
-            throws IOException {
         Files.createDirectories(directory.resolve("state"));
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "@../../packaging/jvm/common.args",
-                "@../../packaging/jvm/daemon.args"));
-        command.addAll(jvmOptions);
-        command.addAll(List.of(
+                "@../../packaging/jvm/daemon.args",
+                "-Xmx" + mebibytes + "m",
                 "-XX:TieredStopAtLevel=1",
                 "-Dorg.quorate.control.nodeTimeoutMs=" + PATIENCE.toMillis(),
                 "--enable-native-access=ALL-UNNAMED",
@@ -60,10 +54,6 @@ final class DaemonProcess implements AutoCloseable {
                 .redirectError(directory.resolve("stderr").toFile())
                 .start();
         return new DaemonProcess(directory, process);
-    }
-
-    long pid() {
-        return process.pid();
     }
 
     Path controlSocket() {

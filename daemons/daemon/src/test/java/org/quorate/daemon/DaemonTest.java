@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,7 +15,6 @@ import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ControlClient;
 import org.quorate.daemon.control.LinkStatus;
 import org.quorate.daemon.control.QuorumStatus;
-import org.quorate.host.ProcStat;
 
 /** Real processes on 127.0.0.1, 127.0.0.2 and 127.0.0.3. */
 final class DaemonTest {
@@ -112,23 +110,6 @@ final class DaemonTest {
             DaemonProcess again =
                     DaemonProcess.start(directory.resolve("n1"), configurationOf(1, ""), "-f", "--local-name", "n1");
             assertThat(again.awaitExit()).isEqualTo(ExitStatus.ALREADY_RUNNING);
-        }
-    }
-
-    @Test
-    void onOneCpuNoThreadGetsRealTimePriority() throws Exception {
-        Path file = configurationOf(1, "");
-        Files.writeString(file, Files.readString(file).replace("sched_rr: no", "sched_rr: yes"));
-        List<String> oneCpu = List.of("-Xmx48m", "-XX:ActiveProcessorCount=1");
-        try (DaemonProcess one =
-                DaemonProcess.startWith(oneCpu, directory.resolve("n1"), file, "-f", "--local-name", "n1")) {
-            one.awaitLine("[QUORUM] Members[1]: 1");
-            try (Stream<Path> threads = Files.list(Path.of("/proc/" + one.pid() + "/task"))) {
-                assertThat(threads.flatMap(thread -> ProcStat.readIfVisible(thread).stream()))
-                        .extracting(ProcStat::realTimePriority)
-                        .containsOnly(0);
-            }
-            assertThat(one.stderr()).contains("Using nice -20 instead of SCHED_RR");
         }
     }
 

@@ -72,7 +72,7 @@ public final class ProcessConfigKeys {
             .flag(true)
             .orRefused("Invalid system.sched_rr value")
             .onReload(ReloadBehavior.FIXED)
-            .means("requests real-time scheduling if there are several CPUs");
+            .means("requests real-time scheduling");
     public static final ConfigKey PRIORITY = SYSTEM.text("priority")
             .range("max, min, -20 to 19")
             .byDefault("0")
