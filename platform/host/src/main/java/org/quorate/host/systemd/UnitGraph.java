@@ -56,8 +56,8 @@ public final class UnitGraph {
     }
 
     /**
-     * Returns the units that a stop of these would stop too, directly or through others, with the most distant ones first. Targets and
-     * slices only pass the stop on.
+     * Returns the units that a stop of these would stop too, directly or through others, with the most distant ones first. Targets, slices
+     * and devices only pass the stop on. The stop of a device would wait until the device is gone.
      *
      * @param members a unit and its parts, each with the properties {@link UnitDefinition#DEPENDENTS}
      */
@@ -76,7 +76,7 @@ public final class UnitGraph {
             level = next.stream().map(UnitDefinition::properties).toList();
         }
         return found.stream()
-                .filter(unit -> !unit.id().matches(".*\\.(target|slice)"))
+                .filter(unit -> !unit.id().matches(".*\\.(target|slice|device)"))
                 .toList();
     }
 

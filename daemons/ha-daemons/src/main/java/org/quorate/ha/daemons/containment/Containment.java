@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,6 +47,8 @@ final class Containment {
 
     /** Whether each service that may be paused stays paused. A later attempt must not spare one that is half killed. */
     private final Map<String, Boolean> staysPaused = new HashMap<>();
+
+    private final Set<String> haveRun = new HashSet<>();
 
     private List<ServiceProcesses> paused = List.of();
     private boolean mustKillManager;
@@ -99,17 +102,17 @@ final class Containment {
             }
         }
         List<ControlGroup> tasks = isIsolation ? GuestTaskGroup.capture(services, log) : List.of();
-        List<ServiceProcesses> all = ServiceProcesses.withDependents(services, systemctl);
+        // All services are paused before the first is examined or killed. A stop command can take seconds, in which the
+        // others would go on writing.
+        List<ServiceProcesses> own = ServiceProcesses.of(services, systemctl);
+        freeze(own);
+        List<ServiceProcesses> all = withDependents(own, haveRun, systemctl);
+        freeze(all);
         escapes.note(all.stream()
                 .filter(each -> each.mayRun() || each.service().mayContinue())
                 .toList());
         List<ServiceProcesses> running =
                 all.stream().filter(ServiceProcesses::mayRun).toList();
-        // All services are paused before the first is examined or killed. A stop command can take seconds, in which the
-        // others would go on writing.
-        for (ControlGroup group : groupsOf(running)) {
-            group.freeze();
-        }
         decide(running);
         paused = running.stream().filter(this::remainsPaused).toList();
         List<ServiceProcesses> toKill =
@@ -137,6 +140,31 @@ final class Containment {
             progress.accept("writes to shared storage have not ended");
             storage.settle();
         }
+    }
+
+    private static void freeze(List<ServiceProcesses> some) throws IOException {
+        for (ControlGroup group :
+                groupsOf(some.stream().filter(ServiceProcesses::mayRun).toList())) {
+            group.freeze();
+        }
+    }
+
+    /**
+     * Adds the dependents of the services that have run here. An exporter with PartOf= may run beside a resource that is stopped, and must
+     * neither be killed for it nor cause a reset.
+     *
+     * @param haveRun collects these services, because a later attempt may find only a dependent alive
+     */
+    static List<ServiceProcesses> withDependents(List<ServiceProcesses> own, Set<String> haveRun, Systemctl systemctl)
+            throws IOException {
+        List<ServiceProcesses> all = new ArrayList<>();
+        for (ServiceProcesses each : own) {
+            if (each.mayRun() || each.service().mayContinue()) {
+                haveRun.add(each.service().sid());
+            }
+            all.add(haveRun.contains(each.service().sid()) ? each.withExaminedDependents(systemctl) : each);
+        }
+        return all;
     }
 
     /** Returns the ids of the services that the last attempt has left paused. */

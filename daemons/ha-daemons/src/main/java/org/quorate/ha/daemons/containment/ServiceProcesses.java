@@ -8,6 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.spi.ResourceContainment;
@@ -18,6 +22,7 @@ import org.quorate.ha.lease.GuardedService;
 import org.quorate.host.BlockedUnits;
 import org.quorate.host.systemd.Confinement;
 import org.quorate.host.systemd.Systemctl;
+import org.quorate.host.systemd.UnitDefinition;
 
 /**
  * Where the processes of one service are at this moment.
@@ -33,6 +38,8 @@ record ServiceProcesses(
         boolean isSettled,
         boolean mayRun,
         boolean runs) {
+    private static final int EXAMINATION_SECONDS = 2;
+
     /** Looks all services up, with one call of systemctl. */
     static List<ServiceProcesses> of(List<GuardedService> services, Systemctl systemctl) throws IOException {
         List<String> units = services.stream()
@@ -62,9 +69,29 @@ record ServiceProcesses(
     }
 
     ServiceProcesses withDependents(Systemctl systemctl) throws IOException {
+        return withDependents(
+                systemctl, _ -> Objects.requireNonNull(family).record().confinement());
+    }
+
+    /** Also finds out whether the dependents hand work to other cgroups, for which their scripts are read. */
+    ServiceProcesses withExaminedDependents(Systemctl systemctl) throws IOException {
+        return withDependents(systemctl, unit -> inTime(unit, () -> Confinement.of(unit, Path.of("/"))));
+    }
+
+    /** A backup job names a path that leads to an NFS server which is now out of reach. The containment must not wait for that. */
+    static Confinement inTime(UnitDefinition unit, Supplier<Confinement> examination) {
+        Confinement unknown = new Confinement(Confinement.Level.UNKNOWN, unit.id() + " could not be examined in time");
+        return CompletableFuture.supplyAsync(
+                        examination, Thread.ofPlatform().daemon().name("examination")::start)
+                .completeOnTimeout(unknown, EXAMINATION_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
+    private ServiceProcesses withDependents(Systemctl systemctl, Function<UnitDefinition, Confinement> examination)
+            throws IOException {
         return family == null
                 ? this
-                : ofUnit(service, family.record().unit(), family.withDependents(systemctl, Path.of("/")));
+                : ofUnit(service, family.record().unit(), family.withDependents(systemctl, Path.of("/"), examination));
     }
 
     static List<ControlGroup> groupsOf(List<ServiceProcesses> some) {

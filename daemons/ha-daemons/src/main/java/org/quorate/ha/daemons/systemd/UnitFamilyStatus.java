@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.quorate.host.systemd.Confinement;
 import org.quorate.host.systemd.Systemctl;
@@ -48,8 +49,11 @@ public record UnitFamilyStatus(UnitRecord record, List<UnitStatus> members, bool
     /**
      * Adds the running units that depend on a member, as if they were parts. A backup job with Requires= on a database would otherwise go
      * on writing to shared storage after a takeover. They are not recorded, because systemd knows of such a job only once it is loaded.
+     *
+     * @param examination tells how a dependent confines its work
      */
-    public UnitFamilyStatus withDependents(Systemctl systemctl, Path root) throws IOException {
+    public UnitFamilyStatus withDependents(
+            Systemctl systemctl, Path root, Function<UnitDefinition, Confinement> examination) throws IOException {
         List<UnitDefinition> dependents = new UnitGraph(systemctl)
                 .dependents(members.stream().map(UnitStatus::properties).toList());
         Map<String, UnitStatus> states = UnitStatus.query(
@@ -58,9 +62,11 @@ public record UnitFamilyStatus(UnitRecord record, List<UnitStatus> members, bool
         Confinement confinement = record.confinement();
         for (UnitDefinition dependent : dependents) {
             UnitStatus status = Objects.requireNonNull(states.get(dependent.id()));
-            if (status.mayRun(root)) {
+            // A unit that refuses to be stopped can only be killed, and stays active for good if it has no process.
+            if (status.mayRun(root)
+                    && !(status.refusesStop() && status.controlGroup().isEmpty())) {
                 all.add(status);
-                confinement = Confinement.weakest(List.of(confinement, Confinement.of(dependent, root)));
+                confinement = Confinement.weakest(List.of(confinement, examination.apply(dependent)));
             }
         }
         return new UnitFamilyStatus(
@@ -73,7 +79,10 @@ public record UnitFamilyStatus(UnitRecord record, List<UnitStatus> members, bool
     public List<String> stopOrder() {
         int firstDependent = record.members().size();
         List<String> names = new ArrayList<>();
-        members.stream().skip(firstDependent).forEach(dependent -> names.add(dependent.id()));
+        members.stream()
+                .skip(firstDependent)
+                .filter(dependent -> !dependent.refusesStop())
+                .forEach(dependent -> names.add(dependent.id()));
         names.add(record.unit());
         // systemd refuses to stop an inactive part whose file is gone.
         members.subList(1, firstDependent).stream()

@@ -20,7 +20,7 @@ import org.quorate.host.systemd.UnitProperties;
 public record UnitStatus(UnitProperties properties) {
     private static final String PROPERTIES =
             UnitDefinition.DEPENDENTS + ",ActiveState,ControlGroup,Job,InvocationID,Result,ExecStop,ExecStopPost,"
-                    + "ExecMainCode,ExecMainStatus,"
+                    + "ExecMainCode,ExecMainStatus,RefuseManualStop,"
                     + "ConditionResult,ConditionTimestampMonotonic,InactiveExitTimestampMonotonic";
 
     /** Asks for all units in one call, and returns their states by the names asked for. */
@@ -61,6 +61,10 @@ public record UnitStatus(UnitProperties properties) {
     long startMicros() {
         String micros = properties.get("InactiveExitTimestampMonotonic");
         return micros.isEmpty() ? 0 : Long.parseLong(micros);
+    }
+
+    boolean refusesStop() {
+        return properties.get("RefuseManualStop").equals("yes");
     }
 
     boolean hasFailed() {

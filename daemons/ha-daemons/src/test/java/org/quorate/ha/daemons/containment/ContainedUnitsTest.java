@@ -5,16 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.lease.GuardedService;
+import org.quorate.host.systemd.Confinement;
 import org.quorate.host.systemd.Systemctl;
+import org.quorate.host.systemd.UnitDefinition;
+import org.quorate.host.systemd.UnitGraph;
 
 /** Which units the guard contains with a service, and whether they may stay paused, on a made-up systemd. */
 class ContainedUnitsTest {
@@ -24,6 +31,7 @@ class ContainedUnitsTest {
     private static final String RELEASE = "ExecStopPost={ path=/bin/rm ; argv[]=/bin/rm /mnt/lock ; status=0/0 }";
 
     private final Map<String, String> units = new HashMap<>();
+    private final Set<String> haveRun = new HashSet<>();
     private final Systemctl systemctl = (_, words) -> Optional.of(words.stream()
             .skip(words.indexOf("--") + 1L)
             .map(unit -> "Id=" + unit + '\n' + show(unit, words.get(1)))
@@ -43,9 +51,46 @@ class ContainedUnitsTest {
     }
 
     private ServiceProcesses frozenService() throws IOException {
-        return ServiceProcesses.withDependents(
-                        List.of(new GuardedService(SID, 1, OnIsolation.FREEZE, 0, true)), systemctl)
+        return contained(true);
+    }
+
+    private ServiceProcesses contained(boolean mayContinue) throws IOException {
+        GuardedService service = new GuardedService(SID, 1, OnIsolation.FREEZE, 0, mayContinue);
+        return Containment.withDependents(ServiceProcesses.of(List.of(service), systemctl), haveRun, systemctl)
                 .getFirst();
+    }
+
+    @Test
+    void theDependentOfAStoppedResourceCountsOnlyIfAnEarlierAttemptFoundTheResourceRunning() throws IOException {
+        define(DB, "ActiveState=inactive", "ConsistsOf=exporter.service");
+        define("exporter.service", ACTIVE);
+        assertThat(contained(false).mayRun()).isFalse();
+
+        haveRun.add(SID);
+        assertThat(contained(false).mayRun()).isTrue();
+    }
+
+    @Test
+    void noStopIsRequestedThatSystemdWouldRefuseOrNeverFinish() throws IOException {
+        define(DB, "ActiveState=failed", "RequiredBy=dev-mapper-data.device setup.service");
+        define("dev-mapper-data.device", ACTIVE);
+        define("setup.service", ACTIVE, "RefuseManualStop=yes");
+
+        assertThat(frozenService().units()).containsExactly(DB);
+        assertThat(frozenService().mayRun()).isFalse();
+    }
+
+    @Test
+    void aDependentWhoseFilesHangIsOfUnknownConfinement() throws IOException {
+        define(DB, ACTIVE, "RequiredBy=backup.service");
+        UnitDefinition backup = new UnitGraph(systemctl)
+                .dependents(List.of(
+                        Objects.requireNonNull(frozenService().family()).unit().properties()))
+                .getFirst();
+        CompletableFuture<Confinement> hanging = new CompletableFuture<>();
+
+        assertThat(ServiceProcesses.inTime(backup, hanging::join).level()).isEqualTo(Confinement.Level.UNKNOWN);
+        assertThat(hanging.cancel(false)).isTrue();
     }
 
     private Map<String, String> obstacles(ServiceProcesses service) {
