@@ -128,6 +128,17 @@ class StaleFilesTest extends SteppedGroupTestBase {
         assertWrites(a);
     }
 
+    @Test
+    void aGoodbyeNoLongerCountsOnceItsSenderHasReturned() throws Exception {
+        shutDown(b);
+        shutDown(c);
+        group.formIn(ALL, a);
+        group.formIn(ALL, a, b, c);
+        restartInTheWrongOrder();
+        group.formIn(ALL, a);
+        assertThat(awaitedBy(a)).containsExactly(2, 3);
+    }
+
     /** They may have lost power while it was away, and have written as a majority since. */
     @Test
     void theLastMemberWaitsForOneOfTheVotersThatWereKilled() throws Exception {

@@ -10,6 +10,8 @@ import org.quorate.clusterfs.replication.VoteLayout;
 /** A cluster of the model. Each node has one vote. Nodes are numbered from 0, and a set of nodes has one bit for each. */
 enum Cluster {
     THREE_NODES(3),
+    /** The search begins two faults later, when two of the nodes have stopped pmxcfs. */
+    THREE_NODES_WITH_ONE_MEMBER(3),
     TWO_NODES_WITH_QDEVICE(2),
     /** Without {@code wait_for_all}, which only removes some runs. */
     TWO_NODE(2),

@@ -40,7 +40,7 @@ final class ModelSearch {
     ModelSearch(Cluster cluster, Set<LossCause> included) {
         this.cluster = cluster;
         this.included = included;
-        this.start = World.healthy(cluster);
+        this.start = World.initial(cluster);
         this.states = new StateTable(cluster.size + 1);
         addNamings(new int[0]);
     }

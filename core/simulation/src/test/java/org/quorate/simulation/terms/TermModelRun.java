@@ -17,6 +17,7 @@ public final class TermModelRun implements LongFunction<String> {
             new Bound(Cluster.THREE_NODES, 3),
             new Bound(Cluster.FOUR_NODES_WITH_QDEVICE, 2),
             new Bound(Cluster.TWO_NODES_WITH_QDEVICE, 4),
+            new Bound(Cluster.THREE_NODES_WITH_ONE_MEMBER, 3),
             new Bound(Cluster.THREE_NODES, 4));
 
     /** The number of searches. */

@@ -24,7 +24,13 @@ class TermModelTest {
 
     @Tag("soak")
     @ParameterizedTest
-    @CsvSource({"THREE_NODES, 4", "TWO_NODES_WITH_QDEVICE, 5", "TWO_NODE, 6", "FOUR_NODES_WITH_QDEVICE, 3"})
+    @CsvSource({
+        "THREE_NODES, 4",
+        "THREE_NODES_WITH_ONE_MEMBER, 3",
+        "TWO_NODES_WITH_QDEVICE, 5",
+        "TWO_NODE, 6",
+        "FOUR_NODES_WITH_QDEVICE, 3"
+    })
     void thatAlsoHoldsWithMoreFaults(Cluster cluster, int faults) {
         assertHolds(cluster, faults);
     }

@@ -39,8 +39,8 @@ final class World {
         this.machines = machines;
     }
 
-    /** Returns a cluster whose nodes have all begun their first term. */
-    static World healthy(Cluster cluster) {
+    /** Returns the state from which the search of a cluster begins. */
+    static World initial(Cluster cluster) {
         Knowledge.Pool pool = new Knowledge.Pool(cluster);
         World world = new World(cluster, pool, new Machine[cluster.size]);
         for (int node : each(cluster.all)) {
@@ -51,6 +51,11 @@ final class World {
             world.startPmxcfs(node);
         }
         world.beginTerm(cluster.all, cluster.all, true, cluster.all);
+        if (cluster == Cluster.THREE_NODES_WITH_ONE_MEMBER) {
+            world.stopPmxcfs(1);
+            world.stopPmxcfs(2);
+            world.beginTerm(1, 1, true, 1);
+        }
         world.normalize();
         return world;
     }
