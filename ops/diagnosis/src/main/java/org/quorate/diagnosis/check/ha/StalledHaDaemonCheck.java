@@ -30,17 +30,16 @@ public final class StalledHaDaemonCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        HaOverview.current(exam.cluster()).ifPresent(ha -> examine(exam, ha));
-    }
-
-    private static void examine(DoctorCheckContext exam, HaOverview ha) {
+        if (HaOverview.current(exam.cluster()).isEmpty()) {
+            return;
+        }
         for (RespondingNode node : exam.nodes()) {
             Stream.concat(node.facts().unit(SystemdUnitFacts.WATCHDOG_MUX).stream(), node.facts().haUnits().stream())
-                    .forEach(unit -> examine(exam, ha, node, unit));
+                    .forEach(unit -> examine(exam, node, unit));
         }
     }
 
-    private static void examine(DoctorCheckContext exam, HaOverview ha, RespondingNode node, SystemdUnitFacts unit) {
+    private static void examine(DoctorCheckContext exam, RespondingNode node, SystemdUnitFacts unit) {
         String name = unit.name();
         for (Impediment stall : node.facts().haLocal().impedimentsOf(name)) {
             exam.report(Severity.FAILURE, node.id(), name + " on " + node + " is " + stall.stall())

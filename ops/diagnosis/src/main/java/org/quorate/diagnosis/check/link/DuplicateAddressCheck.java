@@ -88,7 +88,7 @@ public final class DuplicateAddressCheck extends HealthCheck {
                                 .isPresent())
                         .toList(),
                 path -> path.from().name() + " now sends its packets to the wrong machine"));
-        advise(exam, finding, own.from().id(), strangers.getFirst());
+        advise(finding, own.from().id(), strangers.getFirst());
     }
 
     /** Two interfaces of one node may both answer, so two answers count only if the link is faulty and they are for no other address. */
@@ -173,7 +173,7 @@ public final class DuplicateAddressCheck extends HealthCheck {
                 .orElse("the machine with the MAC address " + macs.getFirst());
     }
 
-    private static void advise(DoctorCheckContext exam, FindingBuilder finding, long node, String mac) {
+    private static void advise(FindingBuilder finding, long node, String mac) {
         finding.suggestFix(
                 "Give that machine another address, or disconnect it. The switch knows its port."
                         + " This command shows whether it is a guest of this cluster, or behind a bridge of the node.",

@@ -137,10 +137,10 @@ public final class RouteCheck extends HealthCheck {
         if (fault != Fault.DEAD_GATEWAY && !path.owners().isEmpty()) {
             finding.because(path.destination() + " answers " + path.arp() + " directly on " + path.adapter());
         }
-        advise(exam, finding, fault, paths);
+        advise(finding, fault, paths);
     }
 
-    private static void advise(DoctorCheckContext exam, FindingBuilder finding, Fault fault, List<LinkPath> paths) {
+    private static void advise(FindingBuilder finding, Fault fault, List<LinkPath> paths) {
         LinkPath path = paths.getFirst();
         Route route = path.route().orElseThrow();
         long node = path.from().id();
