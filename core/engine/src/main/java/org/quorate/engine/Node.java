@@ -170,6 +170,9 @@ public final class Node {
         if (!policy.keepsControlMessages()) {
             services.dropControlMessagesWhenFull();
         }
+        if (!policy.waitsAcrossReload()) {
+            services.votequorum().endWaitAtEveryReload();
+        }
         if (policy.evictsPmxcfs()) {
             services.cpg().evictUnresponsivePmxcfs();
         }

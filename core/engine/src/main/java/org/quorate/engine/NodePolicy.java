@@ -46,6 +46,11 @@ public interface NodePolicy extends KnetPolicy, TotemPolicy {
         return true;
     }
 
+    /** Returns whether a node of two that waits for its peer goes on waiting after a reload. */
+    default boolean waitsAcrossReload() {
+        return true;
+    }
+
     /** Returns whether the token carries the acknowledgements of pmxcfs. */
     default boolean carriesAcks() {
         return true;

@@ -71,6 +71,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
 
     private RingId announcedRingId = RingId.NONE;
     private boolean inSync;
+    private boolean isWaitEndedByReload;
     /** Whether this round's node information has been sent. */
     private boolean syncSent;
 
@@ -181,9 +182,18 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         publishTwoNode();
         if (!runtime) {
             quorumCalculator.setWaitingForAll(settings.waitForAll);
-        } else if (settings.waitForAllFollowsTwoNode && quorumCalculator.isWaitingForAll()) {
+        } else if (settings.waitForAllFollowsTwoNode
+                && (!settings.waitForAll || isWaitEndedByReload)
+                && quorumCalculator.isWaitingForAll()) {
+            // Only the removal of two_node ends the wait. If any reload did, a node that has booted behind a partition
+            // would become quorate beside its peer.
             quorumCalculator.setWaitingForAll(false);
         }
+    }
+
+    /** Makes every reload end the wait that {@code two_node} implies. Only the replay of an earlier release may do so. */
+    public void endWaitAtEveryReload() {
+        isWaitEndedByReload = true;
     }
 
     /** Handles a change to a quorum key. As in corosync, a deleted key stays in effect until something else changes. */

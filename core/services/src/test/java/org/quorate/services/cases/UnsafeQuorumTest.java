@@ -2,11 +2,13 @@ package org.quorate.services.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.base.StatusCode;
 import org.quorate.config.error.ErrorCode;
 import org.quorate.services.ServiceStartResult;
 import org.quorate.services.virtual.TestCmapKeys;
@@ -35,6 +37,21 @@ class UnsafeQuorumTest {
         assertThat(start(true, List.of(1, 2, 3), List.of("two_node: 1")))
                 .isInstanceOf(ServiceStartResult.Started.class);
         assertThat(start(false, List.of(1, 2), List.of("two_node: 1"))).isInstanceOf(ServiceStartResult.Started.class);
+    }
+
+    @Test
+    void aReloadDoesNotEndTheWaitForTheOtherOfTwoNodes() {
+        VirtualCluster cluster = new VirtualCluster();
+        cluster.configure(1, TestCmapKeys.keys(1, List.of(1, 2), List.of("two_node: 1"), Map.of()));
+        cluster.start(1);
+        cluster.settle();
+
+        List<StatusCode> replies = new ArrayList<>();
+        cluster.node(1).services().cfg().reload(replies::add);
+        cluster.settle();
+
+        assertThat(replies).containsExactly(StatusCode.OK);
+        assertThat(cluster.node(1).services().quorum().isQuorate()).isFalse();
     }
 
     @ParameterizedTest

@@ -32,6 +32,11 @@ public final class LegacyPolicies {
         public boolean rewindsDuplicateWindow() {
             return false;
         }
+
+        @Override
+        public boolean waitsAcrossReload() {
+            return false;
+        }
     }
 
     /** The release 5ef074ef. */
