@@ -180,6 +180,7 @@ public final class Main implements Runnable, ToolCatalog {
                 case "pvesh" -> Pvesh.runHere(words.subList(1, words.size()));
                 case "ha-manager" -> HaTarget.runHere(words.subList(1, words.size()));
                 case LocalHaProcess.COMMAND -> runLocalHaNode(words.subList(1, words.size()));
+                case PackageHooks.COMMAND -> PackageHooks.run(words.subList(1, words.size()));
                 case "version", "--version" -> {
                     System.out.println(ProductVersion.withName());
                     yield ExitCode.OK;

@@ -141,6 +141,7 @@ class PackageRelationsTest extends BootedMachinesTestBase {
         assertThat(one.output(ProxmoxTestBase.RESTART + " && test -d /run/watchdog-mux.active"))
                 .containsSubsequence("stopping pve-ha-lrm", "restarting corosync", "starting pve-ha-lrm");
         one.await("touch /etc/pve/word && curl -fsk https://10.77.0.1:5999/metrics");
+        runTheDecisionsOfTheScripts();
         services = one.output(SERVICES);
         one.output(DOCTOR);
         // This also fails if the doctor's package lacks a jar or a module of the JDK.
@@ -151,6 +152,23 @@ class PackageRelationsTest extends BootedMachinesTestBase {
         one.output(
                 "apt-get -y remove quorate-proxmox && ! pidof pmxcfs quorate-api && systemctl is-active corosync pve-cluster");
         assertThat(one.output(state)).isEqualTo(before);
+    }
+
+    /** PackageHooksTest has their logic. Here they run on the package's modules and runtime. */
+    private void runTheDecisionsOfTheScripts() {
+        String leaseObstacle = "/usr/lib/quorate/bin/lease-obstacle /etc/pve";
+        one.output("mkdir -p /etc/pve/nodes/pvhp1 && cp /etc/corosync/corosync.conf /etc/pve");
+        one.await("obstacle=$(" + leaseObstacle + ") && test -z \"$obstacle\"");
+        assertThat(one.output(
+                        "echo '{\"quorate\":{\"guard\":\"leased\"}}' >/etc/pve/local/lrm_status && " + leaseObstacle))
+                .isEqualTo("node pvhp1 may still have a lease\n");
+        assertThat(one.output("""
+                rm /etc/pve/local/lrm_status; mkdir -p /etc/pve/ha; echo 'vm: 100' >/etc/pve/ha/resources.cfg
+                printf 'node-affinity: off\\n resources vm:100\\n nodes gone\\n affinity negative\\n' >/etc/pve/ha/rules.cfg
+                /usr/lib/quorate/bin/convert-negative-rules /etc/pve && cat /etc/pve/ha/rules.cfg
+                """))
+                .contains("is now a positive rule for pvhp1", "nodes pvhp1")
+                .doesNotContain("affinity negative");
     }
 
     /**

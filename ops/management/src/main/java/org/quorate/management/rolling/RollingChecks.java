@@ -26,6 +26,7 @@ import org.quorate.management.rolling.state.RollingPlan;
 import org.quorate.management.rolling.state.RollingState;
 import org.quorate.management.rolling.state.RollingStep;
 import org.quorate.management.spi.ClusterInspector;
+import org.quorate.management.spi.CorosyncControl;
 
 /** The conditions of the steps. Each method collects fresh facts, and throws if one is missing or in the way. */
 record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan plan, RollingDetails details) {
@@ -217,15 +218,8 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
         requireMembers(conf);
         List<VoteInfo> members = host.ring().memberVotes();
         VoteInfo own = host.ring().votes();
-        boolean deviceVotes =
-                members.stream().allMatch(member -> member.flags().contains(VoteInfo.Flag.DEVICE_CAST_VOTE));
         for (String node : nodes) {
-            int id = conf.requiredNode(node).id();
-            int left = members.stream()
-                            .filter(member -> member.nodeId() != id && member.state() == VoteInfo.State.MEMBER)
-                            .mapToInt(VoteInfo::votes)
-                            .sum()
-                    + (deviceVotes ? own.deviceVotes() : 0);
+            int left = CorosyncControl.votesWithout(conf.requiredNode(node).id(), members, own.deviceVotes());
             if (left < own.quorum()) {
                 throw new OperationException("without node '" + node + "' the cluster would have " + left + " of the "
                         + own.quorum() + " votes that quorum needs; "

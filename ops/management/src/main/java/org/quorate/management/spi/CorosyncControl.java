@@ -80,6 +80,26 @@ public interface CorosyncControl {
                 .toList();
     }
 
+    /** Returns whether no other node loses quorum when the local one leaves. */
+    static boolean canBeSpared(VoteInfo own, List<VoteInfo> members) {
+        return members.size() == 1
+                || !own.flags().contains(VoteInfo.Flag.QUORATE)
+                || votesWithout(own.nodeId(), members, own.deviceVotes()) >= own.quorum();
+    }
+
+    /**
+     * Returns the votes that each of the other members keeps when a node leaves. Each counts the QDevice only if its own corosync-qdevice
+     * casts the vote. If B's has stopped, B still has quorum with A, but loses it when A leaves, and its watchdog resets it.
+     */
+    static int votesWithout(int node, List<VoteInfo> members, int deviceVotes) {
+        boolean isCast = members.stream().allMatch(member -> member.flags().contains(VoteInfo.Flag.DEVICE_CAST_VOTE));
+        return members.stream()
+                        .filter(member -> member.nodeId() != node && member.state() == VoteInfo.State.MEMBER)
+                        .mapToInt(VoteInfo::votes)
+                        .sum()
+                + (isCast ? deviceVotes : 0);
+    }
+
     private static List<NodelistEntry> without(EditableCorosyncConf conf, List<Integer> members) {
         return conf.nodes().stream()
                 .filter(node -> !members.contains(node.id()))
