@@ -396,7 +396,8 @@ final class World {
         for (int gone : each(machine.knows.members & ~group)) {
             Knowledge disk = machines[gone].onDisk();
             if (disk.number == machine.knows.number) {
-                reports |= (disk.voters & ~disk.members & machine.ring | disk.members & group) << 4 * gone;
+                int voters = (disk.voters & ~disk.members & machine.ring) | (disk.members & group);
+                reports |= voters << (4 * gone);
             }
         }
         return reports;
@@ -405,7 +406,7 @@ final class World {
     private TermEvent event(Promise promise) {
         Map<Integer, Set<Integer>> reports = new HashMap<>();
         for (int node : each(cluster.all)) {
-            reports.put(node, Cluster.set(promise.reports() >> 4 * node & 15));
+            reports.put(node, Cluster.set((promise.reports() >> (4 * node)) & 15));
         }
         return new TermEvent.Promised(
                 promise.number(),
