@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.host.systemd.Confinement;
 import org.quorate.host.systemd.UnitReport;
 
@@ -31,8 +33,9 @@ class HaUnitExaminationTest {
         assertThat(cluster.run(ADD + " --on-isolation freeze").err()).contains("or kill if its stop would act");
     }
 
-    @Test
-    void dependentUnitsAreNamedOnce() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void dependentUnitsAreNamedOnceAndAnOlderNodeIsWarnedOf(boolean containsFully) {
         cluster.units = (_, _) -> Optional.of(new UnitReport(
                 true,
                 false,
@@ -41,9 +44,13 @@ class HaUnitExaminationTest {
                 List.of(),
                 Map.of(),
                 List.of("job.service"),
+                containsFully,
                 List.of()));
 
-        assertThat(cluster.run(ADD).err()).contains("are contained with it: job.service.");
+        String notes = cluster.run(ADD).err();
+        assertThat(notes).contains("are contained with it: job.service.");
+        assertThat(notes.contains("is upgraded, the units that depend on it can keep running"))
+                .isEqualTo(!containsFully);
     }
 
     @Test
@@ -104,6 +111,7 @@ class HaUnitExaminationTest {
                 List.of(),
                 sharedParts,
                 List.of(),
+                true,
                 List.of(hazards)));
     }
 }

@@ -119,7 +119,7 @@ public final class ClusterLeave {
                 new PeerApiClient(managedHost)
                         .call(
                                 other,
-                                managedHost.ringSeconds(PeerApi.CHANGE_SECONDS),
+                                Math.max(PeerApi.CHANGE_SECONDS, 3 * managedHost.ringSeconds()),
                                 "DELETE",
                                 "/cluster/config/nodes/" + name,
                                 Map.of());

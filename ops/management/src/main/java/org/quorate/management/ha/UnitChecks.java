@@ -73,6 +73,14 @@ record UnitChecks(HaFiles files, HaHost host) {
                         resource,
                         confinement.level(),
                         confinement.reason() + (isEverywhere ? "" : " on " + weakest.getKey())));
+        reports.forEach((node, report) -> {
+            if (!report.containsFully()
+                    && (!report.dependents().isEmpty() || resource.options().onIsolation() == OnIsolation.FREEZE)) {
+                notes.add("Until " + node
+                        + " is upgraded, the units that depend on it can keep running there when the node is cut"
+                        + " off, and with freeze its stop commands can run while a new instance is live.");
+            }
+        });
         return new Verdict(confinement.level().delegates(), notes);
     }
 

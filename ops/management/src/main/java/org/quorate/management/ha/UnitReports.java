@@ -68,6 +68,7 @@ public record UnitReports(ManagedHost machine) {
                 .put("installed", report.installed())
                 .put("starts-at-boot", report.startsAtBoot())
                 .put("set-up", report.isSetUp())
+                .put("contains-fully", report.containsFully())
                 .put("confinement", report.confinement().level().name().toLowerCase(Locale.ROOT))
                 .put("reason", report.confinement().reason());
         report.parts().forEach(json.putArray("parts")::add);
@@ -94,6 +95,7 @@ public record UnitReports(ManagedHost machine) {
                 json.path("parts").valueStream().map(JsonNode::asText).toList(),
                 ApiJson.texts(json.path("shared-parts")),
                 json.path("dependents").valueStream().map(JsonNode::asText).toList(),
+                json.path("contains-fully").asBoolean(),
                 json.path("hazards").valueStream().map(JsonNode::asText).toList()));
     }
 }

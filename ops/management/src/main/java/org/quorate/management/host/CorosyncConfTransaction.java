@@ -13,6 +13,8 @@ import org.quorate.management.conf.EditableCorosyncConf;
 public final class CorosyncConfTransaction implements AutoCloseable {
     private static final int RELOAD_SECONDS = 20;
 
+    private static final int LONGEST_RELOAD_SECONDS = 100;
+
     /** Turns the current version of corosync.conf into the next one. */
     @FunctionalInterface
     public interface Edit {
@@ -47,12 +49,9 @@ public final class CorosyncConfTransaction implements AutoCloseable {
         next.setVersion(before.version() + 1);
         ClusterConfiguration _ = managedHost.configuration(next);
         write(next);
-        if (!managedHost
-                .time()
-                .waitUntil(
-                        managedHost.ringSeconds(RELOAD_SECONDS),
-                        () -> managedHost.ring().version() >= next.version())) {
-            // On a large ring the wait can outlast the lock. The rollback must not overwrite the next holder's version.
+        // The lock expires after 120 s, and a rollback must come before the next holder's version.
+        int seconds = Math.min(managedHost.ringSeconds(RELOAD_SECONDS), LONGEST_RELOAD_SECONDS);
+        if (!managedHost.time().waitUntil(seconds, () -> managedHost.ring().version() >= next.version())) {
             lock.renew();
             before.setVersion(next.version() + 1);
             write(before);

@@ -8,6 +8,8 @@ import static org.quorate.management.simulation.OperationScenarios.on;
 import static org.quorate.management.simulation.OperationScenarios.withMachine;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
@@ -48,24 +50,15 @@ class LargeRingTest {
     }
 
     @Test
-    void aRollbackAfterTheLockHasExpiredLeavesTheNextHoldersVersionAlone() {
+    void aRejectedChangeIsRolledBackBeforeItsLockCanExpire() {
         FakeCluster cluster = LARGE.copy();
         cluster.ringDelay = Duration.ofHours(1);
-        cluster.after(
-                Duration.ofSeconds(125),
-                () -> assertThat(on("b", (managedHost, operator) -> {
-                                    try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator);
-                                            CorosyncConfTransaction _ =
-                                                    CorosyncConfTransaction.begin(managedHost, operator)) {
-                                        String conf = managedHost.files().text(EtcPve.COROSYNC_CONF);
-                                        managedHost.etcPve().write(EtcPve.COROSYNC_CONF, conf + "# by b\n");
-                                    }
-                                })
-                                .run(cluster))
-                        .isTrue());
+        List<String> atExpiry = new ArrayList<>();
+        cluster.after(Duration.ofSeconds(119), () -> atExpiry.add("the command still waits"));
 
         assertThat(setToken(43_301).run(cluster)).isFalse();
-        assertThat(cluster.node("a").files.content(EtcPve.COROSYNC_CONF)).contains("# by b");
+        assertThat(atExpiry).isEmpty();
+        assertThat(cluster.node("a").files.content(EtcPve.COROSYNC_CONF)).doesNotContain("43301");
     }
 
     private static FakeCluster slow(FakeCluster start) {

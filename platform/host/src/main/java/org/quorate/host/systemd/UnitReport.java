@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  * @param isSetUp whether it is an instance of a template, and root has enabled, configured or started this very instance
  * @param parts the units that are managed with it
  * @param sharedParts those among them that another managed unit needs too, each with that unit
- * @param dependents the units that HA does not manage, but contains with it, because a regular stop of the unit ends them
+ * @param dependents the units that HA does not manage, but that a regular stop of the unit ends
+ * @param containsFully whether the guard contains those too, and lets no stop command run late. That of 1.0.0 does neither
  * @param hazards why it could run twice, each with what to do
  */
 public record UnitReport(
@@ -31,6 +32,7 @@ public record UnitReport(
         List<String> parts,
         Map<String, String> sharedParts,
         List<String> dependents,
+        boolean containsFully,
         List<String> hazards) {
     /**
      * Examines a unit.
@@ -76,6 +78,7 @@ public record UnitReport(
                 ids(family.parts()),
                 sharedParts,
                 dependents(graph, family, families.values()),
+                true,
                 hazards);
     }
 
