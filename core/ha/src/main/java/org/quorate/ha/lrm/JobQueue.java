@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +87,10 @@ final class JobQueue {
     private final SortedMap<String, Slot> waiting = new TreeMap<>();
     private final SortedMap<String, Slot> begun = new TreeMap<>();
     private final SortedMap<String, JobResult> results = new TreeMap<>();
+
+    /** The orders to start that are carried out once more, although they have a result. */
+    private final Set<String> repeated = new HashSet<>();
+
     private final Map<String, Integer> retries = new HashMap<>();
     private final Map<String, FailedQueries> failedQueries = new HashMap<>();
     private final GuestMonitor guests;
@@ -158,6 +163,16 @@ final class JobQueue {
         stopFailed = false;
     }
 
+    /** Checks the started services again. A guest may have died in the outage, and a master that hangs gives no new order for it. */
+    void repeatStarts() {
+        repeated.clear();
+        results.forEach((uid, result) -> {
+            if (result.state().equals(ServiceState.STARTED.word()) && result.exitCode() == JobResult.SUCCESS) {
+                repeated.add(uid);
+            }
+        });
+    }
+
     /** Queues the job in place of a waiting one of its service. */
     void add(Job job) {
         // Proxmox drops a job whose service is busy, even the stop for a shutdown. A service that is just starting
@@ -194,7 +209,7 @@ final class JobQueue {
 
     private boolean isOpen(String uid) {
         JobResult result = results.get(uid);
-        return result == null || result.exitCode() == JobResult.WAITING;
+        return result == null || result.exitCode() == JobResult.WAITING || repeated.contains(uid);
     }
 
     /**
@@ -331,6 +346,7 @@ final class JobQueue {
                 : !isReported(slot, service, exitCode)) {
             return;
         }
+        repeated.remove(job.uid());
         results.put(job.uid(), new JobResult(sid, job.state().word(), exitCode, causeOf(slot, exitCode)));
         newResult = true;
     }

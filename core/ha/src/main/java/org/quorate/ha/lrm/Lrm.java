@@ -561,6 +561,7 @@ public final class Lrm implements LrmDaemon {
             state = next;
             stateSinceMillis = env.clock().monotonicMillis();
             if (regainsLock) {
+                queue.repeatStarts();
                 // The master may first have to read old results before it asks for the services to be checked.
                 scheduler.shortenRounds();
             }

@@ -194,6 +194,28 @@ final class DifferentialTest {
         assertThat(HaScripts.compare(script).exception()).isEmpty();
     }
 
+    /** The LRM has answered the last order of the master, which hangs and has a lock. */
+    @Test
+    void aGuestThatDiedInAnOutageOfItsNodeNeedsNoNewOrder() {
+        assertThat(HaScripts.compare("""
+                nodes 4
+                crypto none none
+                totem config_version: 1
+                nodelist 1,2,3 of 1,2,3
+                ha shutdown migrate
+                ha leases
+                service vm:101 on 3 unpausable
+                service vm:102 on 3 unmanaged unpausable
+                service vm:103 on 1 on-isolation reset unpausable
+                seed 437000300
+                at 54001ms addnode 4
+                at 62743ms mount 1 hangs
+                at 63367ms system-disk 3 fails
+                at 107898ms files 3 started
+                duration 130s
+                """).exception()).isEmpty();
+    }
+
     private static long restartNanos(HaSimulation run) {
         return run.service("vm:100").history().get(2).fromNanos();
     }
