@@ -30,8 +30,8 @@ import org.quorate.ha.store.PveStore;
 
 /**
  * Every release must read the HA files of 994c7edf (version 1), of 0f16953c (version 2), of the first release that numbers
- * manager_status (version 3), of 1.0.0 (version 4), and with private secrets (version 5). Never regenerate them; add a folder for
- * a new version instead.
+ * manager_status (version 3), of 1.0.0 (version 4), with private secrets (version 5), and with failed moves (version 6).
+ * Never regenerate them; add a folder for a new version instead.
  */
 final class StoredHaFilesTest {
     private static final Path VERSION_1 = Path.of("src/test/resources/version-1");
@@ -43,6 +43,8 @@ final class StoredHaFilesTest {
     private static final Path VERSION_4 = Path.of("src/test/resources/version-4");
 
     private static final Path VERSION_5 = Path.of("src/test/resources/version-5");
+
+    private static final Path VERSION_6 = Path.of("src/test/resources/version-6");
 
     private final FakeCluster cluster = FakeCluster.safe(3);
 
@@ -202,6 +204,16 @@ final class StoredHaFilesTest {
                 .isEqualTo(new HealthCheck.Command("login Tr0ub4dor"));
         assertThat(ManagerStatusJson.format(cluster.status())).isEqualTo(status);
         assertThat(LrmStatusJson.format(cluster.store().readLrmStatus("n2"))).isEqualTo(report);
+    }
+
+    @Test
+    void aFailedMoveIsReadWholeAndNoFenceAgentIsTakenToRun() throws IOException {
+        String text = install(VERSION_6, PveStore.MANAGER_STATUS);
+        ManagerStatus status = cluster.status();
+
+        assertThat(requireNonNull(status.services.get("vm:100")).failedMove).isNotNull();
+        assertThat(status.switchingOff).isEmpty();
+        assertThat(ManagerStatusJson.format(status)).isEqualTo(text);
     }
 
     private GuardReport guardOf(String node) {
