@@ -1,5 +1,6 @@
 package org.quorate.architecture.compatibility;
 
+import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -90,14 +91,14 @@ final class JsonNames {
         if (type.isContainerType()) {
             addFacts(path + (type.isMapLikeType() ? ".*" : "[]"), type.getContentType());
         } else if (type.isRecordType()) {
-            FactsJson.MAPPER
-                    .getSerializationConfig()
-                    .introspect(type)
-                    .findProperties()
-                    .forEach(property -> {
-                        names.add(path + '.' + property.getName());
-                        addFacts(path + '.' + property.getName(), property.getPrimaryType());
-                    });
+            BeanDescription record = FactsJson.MAPPER.getSerializationConfig().introspect(type);
+            // A record with @JsonValue is written as that value, and has no members.
+            if (record.findJsonValueAccessor() == null) {
+                record.findProperties().forEach(property -> {
+                    names.add(path + '.' + property.getName());
+                    addFacts(path + '.' + property.getName(), property.getPrimaryType());
+                });
+            }
         } else if (type.isEnumType()) {
             for (Object constant : type.getRawClass().getEnumConstants()) {
                 names.add(path + " = " + FactsJson.MAPPER.<JsonNode>valueToTree(constant));
