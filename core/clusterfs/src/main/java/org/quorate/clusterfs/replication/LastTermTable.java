@@ -164,6 +164,11 @@ public final class LastTermTable {
                 term.daemon(),
                 standing);
         TermState promised = TermState.of(next).with(state.joins()).informed(informed);
+        if (!term.isQuorate()) {
+            // Two of four nodes are left, and only A counts the QDevice's vote. A goes on with the vote of B, whose
+            // record must say so, or B and the other two would write without A.
+            return withVoters(promised.doubting(Set.of(), term.members()), term.layout());
+        }
         // A writes alone, and B and C join it. They promise, but A fails before it has. A still takes itself for the
         // last member, so B and C must not write without it, although they are a majority.
         return standing == CURRENT || term.members().size() == 1

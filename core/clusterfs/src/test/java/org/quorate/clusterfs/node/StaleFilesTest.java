@@ -376,6 +376,23 @@ class StaleFilesTest extends SteppedGroupTestBase {
     }
 
     @Test
+    void aMemberMayGoOnWithTheQdevicesVoteInATermThatThisNodePromisedWithoutIt() throws Exception {
+        begin(4);
+        c = group.member(3);
+        Member d = group.member(4);
+        RingId ring = group.formUndecided(a, b);
+        group.decide(ring, true, new Count(5, 3, 1, true), List.of(1, 2), a);
+        group.decide(ring, false, new Count(5, 2, 1, true), List.of(1, 2), b);
+        group.deliverAll();
+        for (Member member : List.of(b, c, d)) {
+            member.restart();
+        }
+        group.formCounted(new Count(5, 4, 1, true), b, c, d);
+        group.deliverAll();
+        assertThat(awaitedBy(c)).containsExactly(1);
+    }
+
+    @Test
     void withTwoNodeANodeMayBootAloneButNotRestartPmxcfsAlone() throws Exception {
         begin(2);
         a.restart();

@@ -134,7 +134,7 @@ final class World {
         if (!machine.runsPmxcfs) {
             return;
         }
-        if (isQuorate && cluster.isHalf(machine.ring)) {
+        if (isQuorate && (cluster.isHalf(machine.ring) || machine.knows.isInFailover())) {
             noteCastingVote(machine);
         }
         Verdict verdict = new Verdict(machine.ring, machine.joined, isQuorate);
@@ -449,7 +449,7 @@ final class World {
             Machine machine = machines[node];
             if ((ring >> node & 1) != 0) {
                 machine.hasLentVote = true;
-            } else if (cluster.isHalf(ring)) {
+            } else if (cluster.size % 2 == 0) {
                 machine.writersElsewhere |= group;
             }
             if ((machine.unrecordedVoters & ring & ~group) != 0) {
