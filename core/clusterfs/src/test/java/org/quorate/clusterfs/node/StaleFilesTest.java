@@ -380,6 +380,8 @@ class StaleFilesTest extends SteppedGroupTestBase {
         begin(4);
         c = group.member(3);
         Member d = group.member(4);
+        group.formCounted(new Count(5, 5, 1, true), a, b, c, d);
+        group.deliverAll();
         RingId ring = group.formUndecided(a, b);
         group.decide(ring, true, new Count(5, 3, 1, true), List.of(1, 2), a);
         group.decide(ring, false, new Count(5, 2, 1, true), List.of(1, 2), b);
