@@ -19,7 +19,7 @@ import org.quorate.clusterfs.replication.TermState;
  * StaleFilesRule}, and has no copy of their logic. Equal states share one object, which caches the results.
  */
 final class Knowledge {
-    /** The model's clock stands still. The end of the QDevice's failover window is a step of its own. */
+    /** The model's clock does not advance. The end of the QDevice's failover window is a step of its own. */
     static final long NOW = 0;
 
     /** The objects of one search. */
