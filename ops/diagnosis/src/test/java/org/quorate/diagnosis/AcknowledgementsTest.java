@@ -9,6 +9,7 @@ import org.quorate.diagnosis.fact.Acknowledgement;
 import org.quorate.diagnosis.finding.Acknowledgements;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.Severity;
 
 class AcknowledgementsTest {
@@ -107,6 +108,17 @@ class AcknowledgementsTest {
 
     private static Finding finding(
             Severity severity, DoctorCheckStage stage, long node, String headline, String... evidence) {
-        return new Finding("QR-LINK-007", severity, stage, node, headline, List.of(evidence), "", "", "");
+        return new Finding(
+                "QR-LINK-007",
+                severity,
+                stage,
+                node,
+                headline,
+                List.of(evidence),
+                "",
+                FixSteps.NONE,
+                "",
+                "",
+                List.of());
     }
 }

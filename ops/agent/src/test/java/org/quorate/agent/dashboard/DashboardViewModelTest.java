@@ -11,6 +11,7 @@ import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RollingFacts;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.history.ClusterTimeline.Entry;
 
@@ -34,8 +35,10 @@ class DashboardViewModelTest {
                 "It fails",
                 List.of(),
                 "Fix it.",
+                FixSteps.NONE,
                 "fix",
-                "nothing");
+                "nothing",
+                List.of());
     }
 
     @Test

@@ -15,6 +15,7 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.UnknownReason;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.history.ClusterTimeline;
 
@@ -24,7 +25,17 @@ class SummaryTilesTest {
     private static final DoctorReport WARNED = new DoctorReport(
             DoctorReport.Status.WARNING,
             List.of(new Finding(
-                    "QR-X-001", Severity.WARNING, DoctorCheckStage.RISK, 0, "It may fail", List.of(), "", "", "")),
+                    "QR-X-001",
+                    Severity.WARNING,
+                    DoctorCheckStage.RISK,
+                    0,
+                    "It may fail",
+                    List.of(),
+                    "",
+                    FixSteps.NONE,
+                    "",
+                    "",
+                    List.of())),
             List.of(),
             List.of());
 

@@ -36,20 +36,6 @@ public record Finding(
     public record Symptom(
             String code, Severity severity, long node, String headline, List<String> evidence, boolean isMalfunction) {}
 
-    /** Creates a finding without steps and symptoms. */
-    public Finding(
-            String code,
-            Severity severity,
-            DoctorCheckStage stage,
-            long node,
-            String headline,
-            List<String> evidence,
-            String advice,
-            String command,
-            String risk) {
-        this(code, severity, stage, node, headline, evidence, advice, FixSteps.NONE, command, risk, List.of());
-    }
-
     /** Returns whether both findings are of one check, and tell the operator to do the same. */
     public boolean hasSameFix(Finding other) {
         return code.equals(other.code) && advice.equals(other.advice) && command.equals(other.command);

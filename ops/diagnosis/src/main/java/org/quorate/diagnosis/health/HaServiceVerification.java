@@ -39,7 +39,7 @@ public final class HaServiceVerification {
     /** Returns nothing for a state that has a check of its own, and for the facts of an earlier release. */
     public static Optional<Deviation> deviation(HaOverview ha, HaClusterState.Service service) {
         HaServiceDetails details = service.details();
-        if (details == null || service.isIgnored() || service.state().matches("error|recovery")) {
+        if (details == null || service.isIgnored() || service.is(ServiceState.ERROR, ServiceState.RECOVERY)) {
             return Optional.empty();
         }
         String node = ha.title(service.node());

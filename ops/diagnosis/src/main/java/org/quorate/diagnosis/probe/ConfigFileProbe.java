@@ -102,8 +102,7 @@ public final class ConfigFileProbe {
     public static CorosyncSettings settings(Cmap map) {
         Map<String, String> values = new TreeMap<>();
         // The defaults of the keys that only the device reads are left out, because nodes of older releases do not
-        // report them and
-        // would seem to have another file.
+        // report them and would seem to have another file.
         map.withPrefix("quorum.device.").forEach((key, value) -> values.put(key, value.text()));
         for (EffectiveValue value : EffectiveValue.allOf(map)) {
             if (value.text() != null && !QuorumDeviceConfigKeys.contains(value.key())) {

@@ -34,9 +34,19 @@ class StockAdviceTest {
     private static final ClusterFacts CLUSTER = FakeHaCluster.leased().facts();
 
     private static Finding adapt(boolean isProxmox, String advice, FixStep fix) {
-        Finding finding =
-                new Finding("QR-X-001", Severity.WARNING, DoctorCheckStage.RISK, 1, "headline", List.of(), "", "", "");
-        return new StockAdvice(isProxmox).adapt(finding.withFix(advice, fix, "a command", "quorum"), CLUSTER);
+        Finding finding = new Finding(
+                "QR-X-001",
+                Severity.WARNING,
+                DoctorCheckStage.RISK,
+                1,
+                "headline",
+                List.of(),
+                advice,
+                fix,
+                "a command",
+                "quorum",
+                List.of());
+        return new StockAdvice(isProxmox).adapt(finding, CLUSTER);
     }
 
     static List<Arguments> fixes() {

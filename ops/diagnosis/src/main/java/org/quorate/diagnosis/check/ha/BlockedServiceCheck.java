@@ -18,6 +18,7 @@ import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.health.HaServiceVerification;
 import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.ServiceState;
 
 /** Reports services that the configuration keeps from starting or moving. */
 public final class BlockedServiceCheck extends HealthCheck {
@@ -52,7 +53,7 @@ public final class BlockedServiceCheck extends HealthCheck {
                             .isPresent()) {
                 examineOrder(exam, ha, service);
             }
-            if (service.state().matches("started|request_start|stopped")
+            if (service.is(ServiceState.STARTED, ServiceState.REQUEST_START, ServiceState.STOPPED)
                     && !ha.state().isDisarmed()
                     && ha.hasLiveMaster()) {
                 examinePlace(exam, ha, service);

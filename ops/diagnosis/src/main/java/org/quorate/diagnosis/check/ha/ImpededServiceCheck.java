@@ -20,6 +20,7 @@ import org.quorate.diagnosis.finding.FixCommandBuilder;
 import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.ha.status.ServiceState;
 
 /** Reports services that count as running, but that something on their node keeps from working. */
 public final class ImpededServiceCheck extends HealthCheck {
@@ -60,7 +61,7 @@ public final class ImpededServiceCheck extends HealthCheck {
                 .filter(event -> event.kind().equals(HaFacts.Event.LEASE_LOST))
                 .isPresent();
         return service.node().equals(node.name())
-                && !service.state().matches("fence|recovery")
+                && !service.is(ServiceState.FENCE, ServiceState.RECOVERY)
                 && node.facts().isTreeWritable()
                 && !isContained;
     }

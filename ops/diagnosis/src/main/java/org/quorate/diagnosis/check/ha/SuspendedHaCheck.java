@@ -34,9 +34,7 @@ public final class SuspendedHaCheck extends HealthCheck {
     }
 
     private static void examine(DoctorCheckContext exam, HaOverview ha) {
-        ha.state().services().stream()
-                .filter(service -> service.isIgnored())
-                .forEach(service -> reportIgnored(exam, ha, service));
+        ha.state().services().stream().filter(Service::isIgnored).forEach(service -> reportIgnored(exam, ha, service));
         ha.state().nodes().stream()
                 .filter(node -> node.maintenance() && ha.isMember(node.name()))
                 .forEach(node -> reportMaintenance(exam, ha, node.name()));

@@ -44,7 +44,8 @@ public final class AddressTranslationCheck extends HealthCheck {
                             .distinct()
                             .toList())
                     .suggestFix(
-                            "Exclude the cluster's addresses from the NAT rule. Until the next boot, this command exempts the link from connection tracking and NAT; it needs the package nftables.", // The rule also applies to the paths that are not down yet.
+                            "Exclude the cluster's addresses from the NAT rule. Until the next boot, this command exempts the link from connection tracking and NAT; it needs the package nftables.",
+                            // The rule also applies to the paths that are not down yet.
                             change(exemption(LinkPath.of(exam, path.from(), path.link())))
                                     .on(path.from().id())
                                     .noting(
