@@ -17,6 +17,8 @@ import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.FixStep;
+import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -66,6 +68,23 @@ class CauseGraphTest {
                     exam.report(Severity.NOTE, 3, "note").explains(Part.HA_WATCHDOG.of(3));
                 }))
                 .containsExactly("FAILURE watchdog[lrm 2]", "WARNING lrm 3[]", "NOTE note[]");
+    }
+
+    @Test
+    void aFixThatThrowsIsWithheldAndItsFindingIsShown() {
+        HealthCheck check = new HealthCheck("QR-TEST-001", DoctorCheckStage.SYMPTOM, "", "") {
+            @Override
+            public void examine(DoctorCheckContext exam) {
+                exam.report(Severity.FAILURE, 2, "a fault")
+                        .suggestFix("Restart it.", FixSteps.DOCTOR.then((FixStep) null));
+            }
+        };
+        DoctorCheckContext.Result result = run(List.of(check), HEALTHY);
+        assertThat(result.findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.headline()).isEqualTo("a fault");
+            assertThat(finding.command()).isEmpty();
+        });
+        assertThat(result.failures()).singleElement().asString().startsWith("the check QR-TEST-001 has failed: ");
     }
 
     @Test

@@ -72,9 +72,13 @@ public final class DoctorCheckContext {
         try {
             step.run();
         } catch (RuntimeException e) {
-            // Another node can send arbitrary facts. If they break one check, the other checks are still useful.
-            failures.add(TextFormatting.printable("the check " + check.code() + " has failed: " + e));
+            noteFailure(check, e);
         }
+    }
+
+    /** Another node can send arbitrary facts. If they break one check, the other checks are still useful. */
+    private void noteFailure(HealthCheck check, RuntimeException cause) {
+        failures.add(TextFormatting.printable("the check " + check.code() + " has failed: " + cause));
     }
 
     private List<Finding> findings() {
@@ -97,13 +101,24 @@ public final class DoctorCheckContext {
         List<FindingBuilder> ranked = new ReportAssembly(causes, drafts).assemble();
         boolean showsConsequences =
                 ranked.stream().anyMatch(draft -> draft.severity == Severity.FAILURE && !isPremature.test(draft));
-        FixPreconditions preconditions = new FixPreconditions(cluster);
         Optional<HaCommandReview> review = HaOverview.of(cluster).map(HaCommandReview::new);
         return ranked.stream()
                 .filter(draft -> showsConsequences || !isPremature.test(draft))
-                .map(draft -> preconditions.apply(draft.finish(cluster), !draft.observation.subjects.isEmpty()))
-                .map(finding -> review.map(ha -> ha.apply(finding)).orElse(finding))
+                .map(draft -> finish(draft, review))
                 .toList();
+    }
+
+    /** A fix that cannot be rendered or reviewed is withheld, and its finding is still shown. */
+    private Finding finish(FindingBuilder draft, Optional<HaCommandReview> review) {
+        try {
+            Finding finding =
+                    new FixPreconditions(cluster).apply(draft.finish(cluster), !draft.observation.subjects.isEmpty());
+            return review.map(ha -> ha.apply(finding)).orElse(finding);
+        } catch (RuntimeException e) {
+            noteFailure(draft.check, e);
+            draft.suggestFix("No fix is shown, because it could not be checked.", FixSteps.NONE);
+            return draft.finish(cluster);
+        }
     }
 
     private <T> void describe(Group<T> group, Predicate<Observation> isChosen) {
