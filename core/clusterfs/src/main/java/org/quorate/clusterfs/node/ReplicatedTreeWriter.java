@@ -419,8 +419,16 @@ public final class ReplicatedTreeWriter implements Writing {
         }
     }
 
-    /** Reports that the quorum state is no longer known. */
-    public void quorumUnknown() {
+    /**
+     * Reports that the quorum state is no longer known.
+     *
+     * @param ring the last ring that corosync has announced, also if {@link #quorumChanged} has not reported it yet
+     * @param isQuorate whether corosync has announced quorum for that ring
+     */
+    public void quorumUnknown(RingId ring, List<Integer> nodes, boolean isQuorate) {
+        if (committing != null && isQuorate) {
+            committing.lostIn(ring, Set.copyOf(nodes));
+        }
         boolean wasQuorate = quorate;
         show(false);
         gate.engineLost();

@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.RingId;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.commit.BackgroundSync;
 import org.quorate.clusterfs.commit.CommitAck;
@@ -162,6 +163,10 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     void connected(long daemonInstance) {
         store(() -> lastTerm.connected(daemonInstance));
+    }
+
+    void lostIn(RingId ring, Set<Integer> nodes) {
+        store(() -> lastTerm.lostIn(ring, nodes));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package org.quorate.clusterfs.replication;
 
+import java.util.Set;
 import java.util.function.Consumer;
+import org.quorate.base.RingId;
 import org.quorate.clusterfs.commit.BackgroundSync;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.log.LogSink;
@@ -50,6 +52,11 @@ public final class CommittingMember {
     /** Reports a new connection to corosync, before the group is joined through it. */
     public void connected(long daemonInstance) {
         policy.connected(daemonInstance);
+    }
+
+    /** Reports the end of the connection to corosync, whose last announcement was quorum for this ring. */
+    public void lostIn(RingId ring, Set<Integer> nodes) {
+        policy.lostIn(ring, nodes);
     }
 
     /** Answers the caller when the changes that this node has applied are on enough disks. */

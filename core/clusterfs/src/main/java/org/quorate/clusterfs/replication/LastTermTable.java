@@ -37,6 +37,13 @@ public final class LastTermTable {
             // B and C stop pmxcfs, and A goes on writing with their votes. Then A fails, and B and C must wait for it.
             case TermEvent.Left() -> ended(state.suspended(false), LEFT_VOTE_BEHIND);
             case TermEvent.Quorate(VoteLayout layout) -> quorate(state, layout);
+            // A reboots and only votes, and the corosync of C ends before C has read the join counts that would show
+            // it.
+            // B keeps quorum with A's new vote. Only a ring that has shrunk is taken to have no such voter.
+            case TermEvent.RingUnread(Set<Integer> ring) ->
+                last.isOpen() && !hasShrunk(state, ring)
+                        ? state.with(last.with(last.voters().withQuorumOn(last.members())))
+                        : state;
             case TermEvent.QuorumLost lost -> quorumLost(state, lost);
             case TermEvent.Promised term -> promised(state, term);
             case TermEvent.PromiseSeen(int node, VoteLayout layout) -> {
@@ -87,6 +94,11 @@ public final class LastTermTable {
     private static boolean hasMemberRejoined(TermState state, VoteLayout layout) {
         return !state.joins().equals(JoinCounts.NONE)
                 && !Collections.disjoint(state.last().members(), layout.joins().joinedSince(state.joins()));
+    }
+
+    private static boolean hasShrunk(TermState state, Set<Integer> ring) {
+        Set<Integer> before = state.joins().byNode().keySet();
+        return before.size() > ring.size() && before.containsAll(ring);
     }
 
     private static TermState withVoters(TermState state, VoteLayout layout) {

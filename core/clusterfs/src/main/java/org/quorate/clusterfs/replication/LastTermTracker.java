@@ -2,6 +2,7 @@ package org.quorate.clusterfs.replication;
 
 import java.util.Map;
 import java.util.Set;
+import org.quorate.base.RingId;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.commit.LastTerm;
 import org.quorate.clusterfs.commit.WriteAuthority;
@@ -21,6 +22,9 @@ final class LastTermTracker {
     private final Runnable startSync;
     private TermState state = TermState.of(LastTerm.NONE);
     private long daemon;
+
+    /** The sequence of the last quorate ring whose votes the table has seen. */
+    private long readRing;
 
     /**
      * Creates the tracker.
@@ -104,7 +108,15 @@ final class LastTermTracker {
         if (quorum.isRingWithoutQuorum()) {
             record(quorumLost());
         } else if (quorum.isQuorate()) {
+            readRing = quorum.ringSequence();
             record(new TermEvent.Quorate(quorum.layout()));
+        }
+    }
+
+    /** Records the end of the connection to corosync, whose last announcement was quorum for this ring. */
+    void lostIn(RingId ring, Set<Integer> nodes) throws StoreException {
+        if (ring.seq() != readRing) {
+            record(new TermEvent.RingUnread(nodes));
         }
     }
 

@@ -18,6 +18,9 @@ public sealed interface TermEvent {
     /** The group's ring has quorum. */
     record Quorate(VoteLayout layout) implements TermEvent {}
 
+    /** corosync has announced a new ring with quorum, and has ended before the process could read its votes. */
+    record RingUnread(Set<Integer> ring) implements TermEvent {}
+
     /**
      * This node has no quorum.
      *

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.base.RingId;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
@@ -228,7 +229,7 @@ class AppendCoordinatorTest {
         append(group.member(2), "two\n");
         group.deliverNext();
         group.deliverNext();
-        group.member(2).writing.quorumUnknown();
+        group.member(2).writing.quorumUnknown(RingId.NONE, List.of(), false);
         assertThat(results).containsExactly(Result.refused(Errno.EACCES));
     }
 
@@ -278,7 +279,7 @@ class AppendCoordinatorTest {
         group.deliverAll();
         append(group.member(2), "x");
         group.deliverAll();
-        group.member(3).writing.quorumUnknown();
+        group.member(3).writing.quorumUnknown(RingId.NONE, List.of(), false);
         append(group.member(3), "x");
         assertThat(results)
                 .containsExactly(

@@ -167,7 +167,7 @@ class ReplicatedTreeWriterTest {
     void writesWaitForTheGroupToTakeTheNodeBack() {
         node.quorumChanged(RING, true, WriteQuorumRule.ofRing(CLUSTER));
         joinAlone();
-        node.quorumUnknown();
+        node.quorumUnknown(RingId.NONE, List.of(), false);
         node.connectionLost(PmxcfsGroup.DCDB);
         sent.clear();
         int joined = joins;
@@ -220,7 +220,7 @@ class ReplicatedTreeWriterTest {
         String before = status.membersText(true);
         node.quorumChanged(RING, true, WriteQuorumRule.ofRing(CLUSTER));
         String quorate = status.membersText(true);
-        node.quorumUnknown();
+        node.quorumUnknown(RingId.NONE, List.of(), false);
         assertThat(List.of(before, quorate, status.membersText(true))).doesNotHaveDuplicates();
     }
 }

@@ -312,6 +312,33 @@ class StaleFilesTest extends SteppedGroupTestBase {
         assertThat(awaitedBy(c)).containsExactly(2);
     }
 
+    @Test
+    void thatAlsoHoldsIfCorosyncEndsBeforeTheVotesOfThatRingAreRead() throws Exception {
+        a.restart();
+        c.writing.quorumUnknown(group.formUndecided(b, c), ALL, true);
+        c.restart();
+        group.formIn(List.of(1, 2), b);
+        assertWrites(b);
+        form(true, a, c);
+        assertThat(awaitedBy(c)).containsExactly(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aShutdownOfAllNodesCausesNoWaitIfTheLastRingWasReadOrHasOnlyShrunk(boolean isRead) throws Exception {
+        RingId ring = isRead ? group.formUndecided(a, b, c) : group.formUndecided(b, c);
+        if (isRead) {
+            group.decide(ring, true, 3, a, b, c);
+            group.deliverAll();
+        }
+        c.writing.quorumUnknown(ring, isRead ? ALL : List.of(2, 3), true);
+        a.restart();
+        b.restart();
+        c.restart();
+        form(true, a, c);
+        assertWrites(c);
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {Long.MAX_VALUE, Long.MAX_VALUE - 1, CommitLog.TERM_LIMIT - 1})
     void aDamagedTermNumberStopsNobody(long number) throws Exception {

@@ -136,8 +136,8 @@ final class SimulatedQuorumConnection {
         queue.add(() -> {
             if (engine != 0 && !hasEngine()) {
                 engine = 0;
+                writing.quorumUnknown(heardRing, heardNodes, heardQuorate);
                 heardQuorate = false;
-                writing.quorumUnknown();
                 onLoss.run();
             }
         });

@@ -328,13 +328,16 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
 
     private void disconnect() {
         Cluster lost = cluster;
+        RingId lastRing = ring;
+        List<Integer> lastNodes = ringNodes;
+        boolean wasQuorate = quorate;
         cluster = null;
         quorate = false;
         ring = RingId.NONE;
         ringNodes = List.of();
         showState();
         if (lost != null) {
-            runOnOwner(writing::quorumUnknown);
+            runOnOwner(() -> writing.quorumUnknown(lastRing, lastNodes, wasQuorate));
             deviceVote.end();
             try {
                 lost.close();
