@@ -18,9 +18,9 @@ import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.FixStep;
-import org.quorate.diagnosis.finding.FixSteps;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Systemctl;
 
 class CauseGraphTest {
     private static final ClusterFacts HEALTHY = new FakeClusterFacts(3).facts();
@@ -72,11 +72,15 @@ class CauseGraphTest {
 
     @Test
     void aFixThatThrowsIsWithheldAndItsFindingIsShown() {
+        List<String> units = new ArrayList<>(List.of("corosync"));
+        // A view of a list that has changed since throws at each access.
+        List<String> unreadable = units.subList(0, 1);
+        units.clear();
         HealthCheck check = new HealthCheck("QR-TEST-001", DoctorCheckStage.SYMPTOM, "", "") {
             @Override
             public void examine(DoctorCheckContext exam) {
                 exam.report(Severity.FAILURE, 2, "a fault")
-                        .suggestFix("Restart it.", FixSteps.DOCTOR.then((FixStep) null));
+                        .suggestFix("Restart it.", new FixStep.OfUnits(Systemctl.RESTART, unreadable, ""));
             }
         };
         DoctorCheckContext.Result result = run(List.of(check), HEALTHY);
