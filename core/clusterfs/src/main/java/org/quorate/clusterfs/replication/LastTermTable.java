@@ -38,8 +38,7 @@ public final class LastTermTable {
             case TermEvent.Left() -> ended(state.suspended(false), LEFT_VOTE_BEHIND);
             case TermEvent.Quorate(VoteLayout layout) -> quorate(state, layout);
             // A reboots and only votes, and the corosync of C ends before C has read the join counts that would show
-            // it.
-            // B keeps quorum with A's new vote. Only a ring that has shrunk is taken to have no such voter.
+            // it. B keeps quorum with A's new vote. Only a ring that has shrunk is taken to have no such voter.
             case TermEvent.RingUnread(Set<Integer> ring) ->
                 last.isOpen() && !hasShrunk(state, ring)
                         ? state.with(last.with(last.voters().withQuorumOn(last.members())))
