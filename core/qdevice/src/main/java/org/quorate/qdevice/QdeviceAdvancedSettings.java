@@ -30,6 +30,7 @@ public final class QdeviceAdvancedSettings {
             dpd_interval                       | 0        | deprecated
             ipc_max_send_size                  | 10485760 | 1024
             keep_active_partition_tie_breaker  | off      | flag
+            witness_dir                        | /var/lib/corosync-qnetd | text
             """;
     private static final String OF_DEVICE = """
             max_cs_try_again                   | 10       | 1

@@ -16,6 +16,7 @@ import org.quorate.simulation.scenario.RandomQdeviceScenario;
 import org.quorate.simulation.scenario.RandomRestartScenario;
 import org.quorate.simulation.scenario.RandomScenario;
 import org.quorate.simulation.scenario.RandomSickNodeScenario;
+import org.quorate.simulation.scenario.RandomWitnessScenario;
 import org.quorate.simulation.scenario.Scenario;
 import org.quorate.simulation.scenario.ScenarioRun;
 import org.quorate.simulation.scenario.ScenarioShrinker;
@@ -55,6 +56,9 @@ final class FailingSeedSearch {
         RESTARTS,
         /** A cluster with a QDevice, including faults of the QDevice and of its qnetd servers. */
         DEVICE,
+        /** Two nodes with file systems and a witness, each of which is alone at times. */
+        WITNESS,
+
         /** A cluster with the HA stack and three services, for about four minutes. */
         HA,
         /** The HA stack with its default settings, compared with Proxmox's policy. */
@@ -109,6 +113,7 @@ final class FailingSeedSearch {
             case FILES -> seed % 2 == 0 ? RandomScenario.withFiles(seed, FAULTS) : RandomSickNodeScenario.of(seed);
             case RESTARTS -> RandomRestartScenario.of(seed);
             case DEVICE -> RandomQdeviceScenario.of(seed);
+            case WITNESS -> RandomWitnessScenario.of(seed);
             case HA -> RandomHaScenario.of(seed);
             case DIFFERENTIAL -> RandomHaScenario.withDefaults(seed);
             case LONG ->

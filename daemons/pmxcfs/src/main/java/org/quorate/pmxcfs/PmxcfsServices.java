@@ -38,6 +38,7 @@ import org.quorate.host.StandardPaths;
 import org.quorate.pmxcfs.cluster.ClusterIdentityFile;
 import org.quorate.pmxcfs.cluster.CorosyncConfGuard;
 import org.quorate.pmxcfs.cluster.CorosyncConnection;
+import org.quorate.pmxcfs.cluster.QdeviceWitnessLink;
 import org.quorate.pmxcfs.control.ControlServer;
 import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.pmxcfs.files.Owner;
@@ -306,6 +307,7 @@ final class PmxcfsServices implements AutoCloseable {
                 new StoreTickingTreeWriter(writing, upkeep, WallClock.SYSTEM),
                 WallClock.SYSTEM,
                 failure::set);
+        writing.witnessedBy(new QdeviceWitnessLink(StandardPaths.QDEVICE_SOCKET, thread::takeTurnOrWait, log));
         ConnectOptions connecting = ConnectOptions.DEFAULT
                 .withPid(pid)
                 .withReconnect(ReconnectPolicy.NEVER)

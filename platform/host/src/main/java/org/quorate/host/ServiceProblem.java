@@ -27,6 +27,8 @@ public record ServiceProblem(String code, String subcode, String text, long sinc
     public static final String COROSYNC_UNREACHABLE = "corosync-unreachable";
     public static final String FOREIGN_CLUSTER = "foreign-cluster";
     public static final String INTERNAL_ERROR = "internal-error";
+    public static final String NEWER_FILES_AWAITED = "newer-files-awaited";
+    public static final String WITNESS_CANNOT_WRITE = "witness-cannot-write";
     public static final String ALERTS_FAILING = "alerts-failing";
 
     /** The daemon exits for a reason that has no code of its own. */

@@ -203,11 +203,11 @@ public final class ServiceProblemFile {
         }
     }
 
-    /** A disk can cause any other problem, whereas failing alerts cause none. */
+    /** A disk can cause any other problem, whereas failing alerts and a failing witness cause none. */
     private static int rank(ServiceProblem problem) {
         return switch (problem.code()) {
             case ServiceProblem.CANNOT_WRITE, ServiceProblem.DISK_STALLED -> -1;
-            case ServiceProblem.ALERTS_FAILING -> 1;
+            case ServiceProblem.ALERTS_FAILING, ServiceProblem.WITNESS_CANNOT_WRITE -> 1;
             default -> 0;
         };
     }

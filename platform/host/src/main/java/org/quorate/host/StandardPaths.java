@@ -20,7 +20,7 @@ public final class StandardPaths {
     /** The directory below which the quorum device keeps its certificates. */
     public static final Path QDEVICE_HOME = Path.of("/etc/corosync/qdevice");
 
-    public static final Path QDEVICE_SOCKET = Path.of("/var/run/corosync-qdevice/corosync-qdevice.sock");
+    public static final Path QDEVICE_SOCKET = Path.of("/run/corosync-qdevice/corosync-qdevice.sock");
 
     /** The mount point of the cluster file system. */
     public static final Path ETC_PVE = Path.of("/etc/pve");

@@ -16,13 +16,15 @@ import org.quorate.clusterfs.message.Decoded;
  * @param promised the number that the next term must exceed; at least that of the last term that the sender promised
  * @param logged for each member, the sequence number of its last message that the sender has put into its log
  * @param lastTerm null if the sender is an earlier release, which keeps neither this record nor a lineage
+ * @param witness the ID of the record that the sender promises to use before it goes on alone; 0 if there is none
  */
 public record CommitHello(
         WriteAuthority authority,
         long promised,
         CommitLogState log,
         Map<CpgProcessId, Long> logged,
-        @Nullable LastTerm lastTerm) {
+        @Nullable LastTerm lastTerm,
+        long witness) {
 
     /** Copies the map. */
     public CommitHello {
@@ -39,7 +41,7 @@ public record CommitHello(
                 .forEach((member, count) ->
                         writer.u32(member.nodeId()).u32(member.pid()).u64(count));
         if (lastTerm != null) {
-            writer.lineage(log.lineage()).lastTerm(lastTerm);
+            writer.lineage(log.lineage()).lastTerm(lastTerm).u64(witness);
         }
         return writer.toBytes();
     }
@@ -55,7 +57,8 @@ public record CommitHello(
                     promised,
                     log.withLineage(CommitLogCodec.lineage(in)),
                     logged,
-                    in.hasRemaining() ? CommitLogCodec.lastTerm(in) : null);
+                    in.hasRemaining() ? CommitLogCodec.lastTerm(in) : null,
+                    in.hasRemaining() ? in.getLong() : 0);
         });
     }
 

@@ -101,7 +101,9 @@ final class CommitLogCodec {
             return u32(voters.needed())
                     .nodes(last.uninformed())
                     .u64(last.daemon())
-                    .constant(last.standing());
+                    .constant(last.standing())
+                    .u64(last.witness().id())
+                    .u64(last.witness().sharedTerm());
         }
 
         Writer nodes(Set<Integer> nodes) {
@@ -195,7 +197,8 @@ final class CommitLogCodec {
                         voters(in),
                         nodes(in),
                         in.getLong(),
-                        constant(in, LastTerm.Standing.values()))
+                        constant(in, LastTerm.Standing.values()),
+                        in.hasRemaining() ? new LastTerm.Witness(in.getLong(), in.getLong()) : LastTerm.Witness.NONE)
                 : LastTerm.NONE;
     }
 

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  * @param uninformed the nodes whose processes left earlier terms without a goodbye. Their disks may not show that
  *     they left. In a hello, the sender names itself while its disk may still show the term of a minority
  * @param daemon identifies the corosync process through which this node took part
+ * @param witness what the node needs to judge qnetd's record
  */
 public record LastTerm(
         long number,
@@ -25,10 +26,11 @@ public record LastTerm(
         Voters voters,
         Set<Integer> uninformed,
         long daemon,
-        Standing standing) {
+        Standing standing,
+        Witness witness) {
     /** The record of a node that has not been in a term, or has been in a group with another release since. */
     public static final LastTerm NONE =
-            new LastTerm(0, Set.of(), 0, new Voters(Map.of(), 0), Set.of(), 0, Standing.LEFT_VOTE_BEHIND);
+            new LastTerm(0, Set.of(), 0, new Voters(Map.of(), 0), Set.of(), 0, Standing.LEFT_VOTE_BEHIND, Witness.NONE);
 
     /** What has become of the node's membership. The ordinals are part of the wire format. */
     public enum Standing {
@@ -46,6 +48,16 @@ public record LastTerm(
 
         /** The node may write whatever it has missed. This is only announced, and never stored. */
         EXEMPT
+    }
+
+    /**
+     * What two nodes agreed on when they were last together.
+     *
+     * @param id the ID of the record that both have promised to use; 0 if there is none
+     * @param sharedTerm the last term of both whose tree this node has had; 0 if it knows of none
+     */
+    public record Witness(long id, long sharedTerm) {
+        public static final Witness NONE = new Witness(0, 0);
     }
 
     /**
@@ -101,28 +113,43 @@ public record LastTerm(
     }
 
     public LastTerm with(Standing next) {
-        return new LastTerm(number, members, version, voters, uninformed, daemon, next);
+        return new LastTerm(number, members, version, voters, uninformed, daemon, next, witness);
     }
 
     public LastTerm withUninformed(int nodeId) {
         Set<Integer> nodes = new HashSet<>(uninformed);
         nodes.add(nodeId);
-        return new LastTerm(number, members, version, voters, nodes, daemon, standing);
+        return new LastTerm(number, members, version, voters, nodes, daemon, standing, witness);
     }
 
     public LastTerm with(Voters next) {
-        return new LastTerm(number, members, version, next, uninformed, daemon, standing);
+        return new LastTerm(number, members, version, next, uninformed, daemon, standing, witness);
+    }
+
+    public LastTerm with(Witness next) {
+        return new LastTerm(number, members, version, voters, uninformed, daemon, standing, next);
+    }
+
+    public LastTerm withMembers(Set<Integer> next) {
+        return new LastTerm(number, next, version, voters, uninformed, daemon, standing, witness);
     }
 
     /** Returns the record of a member that has the term's tree, whose version is given. */
     public LastTerm adoptedAt(long treeVersion) {
-        return new LastTerm(number, members, treeVersion, voters, uninformed, daemon, Standing.CURRENT);
+        return new LastTerm(number, members, treeVersion, voters, uninformed, daemon, Standing.CURRENT, witness);
     }
 
     /** Returns the record without the nodes that have been removed from the cluster, because they will never return. */
     public LastTerm among(Set<Integer> configured) {
         return new LastTerm(
-                number, common(members, configured), version, voters, common(uninformed, configured), daemon, standing);
+                number,
+                common(members, configured),
+                version,
+                voters,
+                common(uninformed, configured),
+                daemon,
+                standing,
+                witness);
     }
 
     private static Set<Integer> common(Set<Integer> one, Set<Integer> other) {

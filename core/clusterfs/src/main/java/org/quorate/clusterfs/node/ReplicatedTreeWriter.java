@@ -33,6 +33,7 @@ import org.quorate.clusterfs.replication.RingTimeouts;
 import org.quorate.clusterfs.replication.SyncMode;
 import org.quorate.clusterfs.replication.TreeReplication;
 import org.quorate.clusterfs.replication.VoteLayout;
+import org.quorate.clusterfs.replication.WitnessLink;
 import org.quorate.clusterfs.replication.WriteQuorum;
 import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.clusterfs.status.NodeStatus;
@@ -65,6 +66,7 @@ public final class ReplicatedTreeWriter implements Writing {
 
     private @Nullable CpgProcessId self;
     private @Nullable CommittingMember committing;
+    private @Nullable WitnessLink witness;
     private boolean quorate;
     private RingTimeouts ringTimeouts = RingTimeouts.UNKNOWN;
     private QdeviceTimeouts deviceTimeouts = QdeviceTimeouts.DEFAULT;
@@ -143,6 +145,11 @@ public final class ReplicatedTreeWriter implements Writing {
         @Override
         public QdeviceTimeouts deviceTimeouts() {
             return deviceTimeouts;
+        }
+
+        @Override
+        public Optional<WitnessLink> witness() {
+            return Optional.ofNullable(witness);
         }
 
         @Override
@@ -334,6 +341,14 @@ public final class ReplicatedTreeWriter implements Writing {
     /** Sets the connection to a group. It must be called once, before any other method. */
     public void connectedBy(PmxcfsGroup group, CpgGroupConnection connection) {
         connections.put(group, connection);
+    }
+
+    /** Sets the way to qnetd's record. It must be called before {@link #identified}. */
+    public void witnessedBy(WitnessLink link) {
+        witness = (request, caller) -> link.ask(request, answer -> {
+            caller.accept(answer);
+            gate.event(this::quorumDecided);
+        });
     }
 
     /** See {@link TreeReplication#requireRelatedTree}. It must be called before {@link #identified}. */

@@ -133,6 +133,21 @@ final class CommitHelloRound {
                 .toList();
     }
 
+    /** Returns the ID of the witness that all members promise to use; 0 if there is none. */
+    long witness() {
+        Set<Long> named = hellos.values().stream().map(CommitHello::witness).collect(Collectors.toSet());
+        return tracksTerms() && named.size() == 1 ? named.iterator().next() : 0;
+    }
+
+    /** Returns the nodes whose disks show a witness that this term does not use. */
+    List<Integer> withFormerWitness() {
+        return hellos.entrySet().stream()
+                .filter(hello -> lastTermOf(hello.getValue()).witness().id() != 0)
+                .filter(hello -> lastTermOf(hello.getValue()).witness().id() != witness())
+                .map(hello -> hello.getKey().nodeId())
+                .toList();
+    }
+
     /** Returns the grounds on which the group may write. */
     WriteAuthority authority() {
         return newerFilesOn.isEmpty() ? announced() : WriteAuthority.NONE;

@@ -25,6 +25,7 @@ import org.quorate.clusterfs.journal.TreeVersion;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.DcdbExtensionMessage;
 import org.quorate.clusterfs.message.Decoded;
+import org.quorate.clusterfs.replication.WitnessClient.Verdict;
 import org.quorate.clusterfs.tree.ConflictArchive;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Result;
@@ -44,6 +45,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     private enum Phase {
         /** This member is in an exchange, or out of the group. */
         EXCHANGE,
+        /** This member is alone in an exchange, and holds its hello back until the witness has answered. */
+        WITNESS,
         /** A member does not acknowledge changes. */
         MIXED,
         /** All members acknowledge changes, but the group had no authority to write, or may lack commits. */
@@ -68,6 +71,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     private final LastTermTracker lastTerm;
     private final StaleFilesWait staleFiles;
     private final CancellableSync promiseSync;
+    private final WitnessClient witness;
     private final QuorumSync fsync;
     private final MemberProbes probes;
     private final StoredRingReports rings;
@@ -88,6 +92,9 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     /** The members of its last term that this member has named in its hello. */
     private Set<Integer> announcedMembers = Set.of();
+
+    /** Whether this member has passed up a term for lack of work. See {@link WitnessClient.Verdict#DORMANT}. */
+    private boolean isDormant;
 
     /** Whether this member has promised the term of the current round. */
     private boolean isPromised;
@@ -112,7 +119,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         this.lastTerm = new LastTermTracker(machine, quorum, log, this::startSync);
         this.staleFiles = new StaleFilesWait(machine, lastTerm);
         this.promiseSync = new CancellableSync(disk);
-        this.fsync = new QuorumSync(machine, quorum, log, disk);
+        this.witness = new WitnessClient(machine, quorum, log);
+        this.fsync = new QuorumSync(machine, quorum, log, disk, witness);
         this.probes = new MemberProbes(machine);
         this.rings = new StoredRingReports(machine, quorum, disk);
     }
@@ -217,6 +225,32 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         return round.newerFilesOn();
     }
 
+    @Override
+    public String witnessObjection() {
+        return witness.objection();
+    }
+
+    @Override
+    public boolean awaitsWitness() {
+        return phase == Phase.WITNESS;
+    }
+
+    @Override
+    public boolean isDormant() {
+        return isDormant && phase == Phase.READ_ONLY;
+    }
+
+    @Override
+    public void wake() {
+        if (isDormant()) {
+            restartIfAuthorityChanged();
+        }
+    }
+
+    private boolean hasWork() {
+        return machine.hasCallers() || fsync.hasCallers() || log.end() > log.applied();
+    }
+
     // ---- the exchange
 
     /**
@@ -238,6 +272,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     private void beginRound(List<CpgProcessId> members, long forkId) {
         phase = Phase.EXCHANGE;
         isPromised = false;
+        isDormant = false;
         round = new CommitHelloRound(members, forkId);
         cancelSyncs();
     }
@@ -254,17 +289,48 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     @Override
     public void exchangeBegins() {
         beginRound(machine.members().all(), machine.epoch().hashCode());
-        announced = authority();
         areAllSynced = false;
         logged.keySet().retainAll(machine.members().all());
+        witness.exchangeBegins();
+        store(this::sendHello);
+    }
+
+    private void sendHello() throws StoreException {
+        announced = authority();
+        long toExceed = lastTerm.termToExceed(announced);
+        Verdict verdict =
+                announced == WriteAuthority.QUORUM && machine.members().isAlone()
+                        ? witness.consult(lastTerm.announcement(), toExceed + 1, hasWork())
+                        : Verdict.SILENT;
+        if (verdict == Verdict.PENDING) {
+            phase = Phase.WITNESS;
+            return;
+        }
+        if (verdict == Verdict.OUTDATED) {
+            lastTerm.record(new TermEvent.Outdated(quorum.layout().votes().keySet()));
+        }
+        phase = Phase.EXCHANGE;
+        isDormant = verdict == Verdict.DORMANT;
         LastTerm last = lastTerm.announcement();
+        if (verdict == Verdict.VOUCHED) {
+            // The term then counts as a recovery. What this node syncs in it is not replaced by the peer's longer
+            // unsynced tail.
+            last = last.with(LastTerm.Standing.JOINING);
+        }
         if (fsync.mayHaveMinorityOnDisk()) {
             last = last.withUninformed(machine.self().nodeId());
         }
         announcedMembers = last.members();
         machine.sendExtension(
                 DcdbExtensionMessage.HELLO,
-                new CommitHello(announced, lastTerm.termToExceed(announced), log.state(), logged, last).encode());
+                new CommitHello(
+                                isDormant ? WriteAuthority.NONE : announced,
+                                toExceed,
+                                log.state(),
+                                logged,
+                                last,
+                                witness.offerWith(last))
+                        .encode());
     }
 
     @Override
@@ -471,7 +537,10 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
                 phase = round.authority() == WriteAuthority.NONE ? Phase.READ_ONLY : Phase.TERM;
             }
             if (phase == Phase.TERM) {
-                lastTerm.record(new TermEvent.Adopted(tree.root().version()));
+                lastTerm.record(new TermEvent.Adopted(tree.root().version(), round.witness()));
+                if (!machine.members().isAlone()) {
+                    witness.sharedTermBegan();
+                }
             }
             startSync();
             committer.begin(round.authority());
@@ -488,6 +557,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         if (phase == Phase.TERM) {
             fsync.open(round.tracksTerms());
             store(committer::open);
+            followWitness();
         } else if (phase == Phase.MIXED) {
             // A member without a log now has the tree, and will offer it without the fork. This node must not yield to
             // an older copy of its own tree.
@@ -586,13 +656,29 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         if (phase == Phase.TERM && !machine.mode().isOut()) {
             committer.repeatAck();
         }
+        followWitness();
         restartIfAuthorityChanged();
+    }
+
+    /** Continues with whatever waits for the witness. */
+    private void followWitness() {
+        if (machine.mode().isOut()) {
+            return;
+        }
+        if (phase == Phase.WITNESS) {
+            store(this::sendHello);
+        } else if (phase == Phase.TERM) {
+            if (machine.members().isAlone() && quorum.isQuorate()) {
+                witness.remindOfTerm();
+            }
+            fsync.answerDurable();
+        }
     }
 
     /**
      * Starts a new exchange if the authority has changed. A term keeps the authority with which it began, so a group
      * that gains quorum, or another kind of quorum, needs a new term. So does a group that waits for a node which has
-     * been removed from the cluster.
+     * been removed from the cluster, and one whose witness has changed.
      */
     private void restartIfAuthorityChanged() {
         WriteAuthority now = authority();
@@ -600,8 +686,13 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
                 !newerFilesOn().isEmpty() && !lastTerm.announcement().members().equals(announcedMembers);
         if (now == WriteAuthority.NONE) {
             announced = now;
-        } else if ((now != announced || isAwaitedRemoved) && (phase == Phase.TERM || phase == Phase.READ_ONLY)) {
+        } else if ((phase == Phase.TERM || phase == Phase.READ_ONLY)
+                && (now != announced
+                        || isAwaitedRemoved
+                        || (isDormant && hasWork())
+                        || witness.needsExchange(isDormant, !newerFilesOn().isEmpty()))) {
             announced = now;
+            isDormant = false;
             machine.restartExchange();
         }
     }
@@ -616,7 +707,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             // The exchange after an eviction needs every member, so a second sick one must be found at the same time.
             probes.probe(machine.members().all());
         }
-        if (phase != Phase.EXCHANGE) {
+        witness.tick(phase == Phase.WITNESS);
+        if (phase != Phase.EXCHANGE && phase != Phase.WITNESS) {
             staleFiles.logChange(phase != Phase.READ_ONLY);
         }
         if (promiseSync.isRunning() && --promiseTicks == 0) {

@@ -63,6 +63,9 @@ public final class CommittingMember {
     public void sync(boolean isQuorate, ClockReading time, Consumer<Result> caller) {
         replicator.setTime(time);
         policy.fsync().sync(isQuorate && policy.newerFilesOn().isEmpty(), caller);
+        if (replicator.isMember()) {
+            policy.wake();
+        }
     }
 
     /** Runs the timeouts of {@link #sync}, also outside of the group. It is called after each tick of the replicator. */

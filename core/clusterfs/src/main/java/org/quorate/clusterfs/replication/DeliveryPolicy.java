@@ -50,6 +50,24 @@ interface DeliveryPolicy {
         return List.of();
     }
 
+    /** Returns why the witness does not end the wait for newer files, or an empty string. */
+    default String witnessObjection() {
+        return "";
+    }
+
+    /** Returns whether this member's exchange waits for the witness. */
+    default boolean awaitsWitness() {
+        return false;
+    }
+
+    /** Returns whether this member may send as soon as {@link #wake} has begun a term. */
+    default boolean isDormant() {
+        return false;
+    }
+
+    /** Is called when a caller has to wait. */
+    default void wake() {}
+
     /** Returns whether all members are known to begin a new exchange whenever one of them asks for it. */
     default boolean mayRestartExchange() {
         return false;

@@ -223,6 +223,9 @@ public final class GroupReplicator {
             call.caller().accept(Result.refused(Errno.EBUSY));
         } else if (!isMember() || !machine.maySend()) {
             calls.hold(call);
+            if (isMember()) {
+                machine.policy().wake();
+            }
         } else {
             long count = calls.nextCount();
             calls.sent(count, call);
@@ -303,7 +306,7 @@ public final class GroupReplicator {
     }
 
     private boolean isReady() {
-        return isMember() && machine.maySend();
+        return isMember() && (machine.maySend() || machine.policy().isDormant());
     }
 
     /**
@@ -346,6 +349,11 @@ public final class GroupReplicator {
         @Override
         public void delivered(long count) {
             calls.delivered(count);
+        }
+
+        @Override
+        public boolean hasCallers() {
+            return !calls.isEmpty();
         }
 
         @Override

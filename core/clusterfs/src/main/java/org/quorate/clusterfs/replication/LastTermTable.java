@@ -51,7 +51,10 @@ public final class LastTermTable {
                 yield last.isOpen() ? withVoters(next, layout) : next;
             }
             // If quorum was lost during the exchange, others may have written since, so the tree makes nobody current.
-            case TermEvent.Adopted(long version) -> last.isOpen() ? state.with(last.adoptedAt(version)) : state;
+            case TermEvent.Adopted term -> last.isOpen() ? state.with(adopted(last, term)) : state;
+            // This is stored, so that the node goes on waiting if qnetd loses its record.
+            case TermEvent.Outdated(Set<Integer> nodes) ->
+                state.with(last.withMembers(nodes).with(LEFT_VOTE_BEHIND));
             // Proxmox's pmxcfs writes without terms. A record from before would make this node wait for the wrong
             // nodes.
             case TermEvent.Mixed() -> state.overridden(false).suspended(false).with(LastTerm.NONE);
@@ -71,11 +74,28 @@ public final class LastTermTable {
         return state.overridden(false).with(last.isOpen() ? last.with(standing) : last);
     }
 
+    /** A new witness knows nothing of earlier terms, so it counts only for a node that has the files of those. */
+    private static LastTerm adopted(LastTerm last, TermEvent.Adopted term) {
+        LastTerm next = last.adoptedAt(term.version());
+        return last.members().size() > 1 ? next.with(new LastTerm.Witness(term.witness(), last.number())) : next;
+    }
+
+    /**
+     * A wrong witness is dropped with the promise already, because a peer of an earlier release may adopt the term first, and go
+     * on without telling qnetd. After an override, what qnetd has recorded must no longer hold this node back.
+     */
+    private static LastTerm.Witness witnessIn(TermState state, TermEvent.Promised term) {
+        LastTerm.Witness former = state.last().witness();
+        return state.isOverridden()
+                ? LastTerm.Witness.NONE
+                : former.id() == term.witness() ? former : new LastTerm.Witness(0, former.sharedTerm());
+    }
+
     private static TermState quorate(TermState before, VoteLayout layout) {
         LastTerm last = before.last();
         TermState state = before.with(layout.joins())
                 .suspended(before.isSuspended() && before.joins().equals(layout.joins()));
-        if (mayHaveMissedQuorumLoss(before, layout)) {
+        if (mayHaveMissedQuorumLoss(before, layout) || mayHaveBeenOvertaken(before, layout)) {
             return ended(state, LEFT_WITH_VOTE);
         }
         // A reboots and only votes, and C is cut off before it has begun a term with B. B keeps quorum with A's new
@@ -118,6 +138,14 @@ public final class LastTermTable {
                 && !layout.isMajority(stayed)
                 && !Collections.disjoint(
                         left, union(state.last().members(), state.last().uninformed()));
+    }
+
+    /**
+     * Returns whether the witness may have let a returning member write. B is alone, and is paused before it has begun a term.
+     * A boots and writes. When they meet, B has seen no break, but its files must not count as current.
+     */
+    private static boolean mayHaveBeenOvertaken(TermState state, VoteLayout layout) {
+        return state.last().witness().id() != 0 && hasMemberRejoined(state, layout);
     }
 
     private static TermState quorumLost(TermState state, TermEvent.QuorumLost lost) {
@@ -173,7 +201,8 @@ public final class LastTermTable {
                 term.layout().voters(),
                 uninformed,
                 term.daemon(),
-                standing);
+                standing,
+                witnessIn(state, term));
         TermState promised = TermState.of(next).with(state.joins()).informed(informed);
         if (!term.isQuorate()) {
             // Two of four nodes are left, and only A counts the QDevice's vote. A goes on with the vote of B, whose
@@ -211,7 +240,7 @@ public final class LastTermTable {
         boolean isCutOff = last.standing() == LEFT_WITH_VOTE
                 && without(layout.ring(), members).stream().allMatch(node -> isKnownBystander(node, last, layout));
         if (state.isOverridden() || (isCutOff && (isFailover || isAloneOfTwo))) {
-            return last.with(EXEMPT);
+            return last.with(EXEMPT).with(state.isOverridden() ? LastTerm.Witness.NONE : last.witness());
         }
         // After a power failure, A and B send their hellos, but only B gets both and promises. If B went on alone with
         // C's vote, A and C would know nothing of it, and would write as a majority. So B must not count on the term

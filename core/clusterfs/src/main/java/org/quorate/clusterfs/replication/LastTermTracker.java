@@ -92,6 +92,7 @@ final class LastTermTracker {
                                 storedRings,
                                 Set.copyOf(round.withMinorityOnDisk()),
                                 log.term().isOfMajority(),
+                                round.witness(),
                                 !quorum.isRingWithoutQuorum())
                         : new TermEvent.Mixed());
         log.promise(round.term().number(), state.last());

@@ -44,6 +44,10 @@ final class PendingWriteCallers {
         unsent.addAll(later);
     }
 
+    boolean isEmpty() {
+        return sent.isEmpty() && unsent.isEmpty();
+    }
+
     void hold(Call call) {
         unsent.add(call);
     }

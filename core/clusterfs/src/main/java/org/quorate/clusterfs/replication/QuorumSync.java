@@ -49,6 +49,7 @@ final class QuorumSync {
     private final WriteQuorum quorum;
     private final CommitLog log;
     private final BackgroundSync disk;
+    private final WitnessClient witness;
     private final CancellableSync requestedSync;
     private final List<Caller> callers = new ArrayList<>();
 
@@ -62,8 +63,8 @@ final class QuorumSync {
     private final Set<CpgProcessId> late = new HashSet<>();
 
     /**
-     * The nodes whose disks may still show an earlier term of a minority. After a power failure they would write without
-     * the nodes that have joined since, so no other disks can stand in for theirs until they have reported a sync.
+     * The nodes whose disks may still show an earlier term of a minority, or a witness that is no longer used. After a power
+     * failure they would write alone, so no other disks can stand in for theirs until they have reported a sync.
      */
     private final Set<Integer> indispensable = new HashSet<>();
 
@@ -74,7 +75,13 @@ final class QuorumSync {
     /** Whether some member is of a release that knows no requests to sync, so that only this node's disk is awaited. */
     private boolean isLocal;
 
-    QuorumSync(ReplicationStateMachine machine, WriteQuorum quorum, CommitLog log, BackgroundSync disk) {
+    QuorumSync(
+            ReplicationStateMachine machine,
+            WriteQuorum quorum,
+            CommitLog log,
+            BackgroundSync disk,
+            WitnessClient witness) {
+        this.witness = witness;
         this.machine = machine;
         this.quorum = quorum;
         this.log = log;
@@ -88,9 +95,15 @@ final class QuorumSync {
     }
 
     void promised(CommitHelloRound round) {
-        mayHaveMinorityOnDisk |= !round.term().isOfMajority();
+        mayHaveMinorityOnDisk |= !round.term().isOfMajority()
+                || round.withFormerWitness().contains(machine.self().nodeId());
         indispensable.removeAll(machine.members().nodeIds());
         indispensable.addAll(round.withMinorityOnDisk());
+        indispensable.addAll(round.withFormerWitness());
+    }
+
+    boolean hasCallers() {
+        return !callers.isEmpty();
     }
 
     /** Holds the callers back, because an exchange begins or the group is left. */
@@ -196,7 +209,7 @@ final class QuorumSync {
     }
 
     /** Without quorum, another partition may be writing, and its files may replace even those that all members have synced. */
-    private void answerDurable() {
+    void answerDurable() {
         if (isOpen && quorum.isQuorate()) {
             answer(this::isDurable, Result.OK);
         }
@@ -236,11 +249,12 @@ final class QuorumSync {
         }
         // Of two nodes with a QDevice, B's disk hangs. A's disk is not in every quorum, because B and the QDevice are
         // one. But after a power failure B alone waits for A: only a majority writes without all members of its last
-        // term.
+        // term. A witness would let B write, so it must know first.
         Set<Integer> safe = having.stream().map(CpgProcessId::nodeId).collect(Collectors.toSet());
         return !having.isEmpty()
                 && (caller.ticks >= LATE_AFTER_TICKS || late.containsAll(lacking))
-                && quorum.layout().isInEveryMajority(safe);
+                && quorum.layout().isInEveryMajority(safe)
+                && witness.holdsBack(awaited.getFirst());
     }
 
     /**

@@ -32,6 +32,8 @@ final class ReplicationStateMachine {
         /** Reports that the group has delivered one of this member's messages. */
         void delivered(long count);
 
+        boolean hasCallers();
+
         /** Reports that held-back messages may be sent now. */
         void maySend();
 
@@ -139,6 +141,10 @@ final class ReplicationStateMachine {
                 && members.areAllSynced()
                 && replicatedState.isAcknowledged(members.all())
                 && policy.maySend();
+    }
+
+    boolean hasCallers() {
+        return owner.hasCallers();
     }
 
     boolean isCollecting() {

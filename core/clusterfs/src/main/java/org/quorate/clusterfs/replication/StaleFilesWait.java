@@ -5,6 +5,9 @@ import org.quorate.base.log.Level;
 
 /** Tells the operator when writes wait for nodes that may have newer files, and ends the wait on request. */
 final class StaleFilesWait {
+    /** The code of the published problem, on which the alerts examine the cluster at once. */
+    private static final String PROBLEM = "newer-files-awaited";
+
     private final ReplicationStateMachine machine;
     private final LastTermTracker lastTerm;
 
@@ -27,8 +30,13 @@ final class StaleFilesWait {
         }
         logged = awaited();
         if (!logged.isEmpty()) {
-            machine.log(Level.WARNING, "writes wait: " + machine.waitReason().text());
-        } else if (isWritable) {
+            String text = "writes wait: " + machine.waitReason().text();
+            machine.log(Level.WARNING, text);
+            machine.sink().problemBegan(PROBLEM, text);
+            return;
+        }
+        machine.sink().problemEnded(PROBLEM);
+        if (isWritable) {
             machine.log(Level.NOTICE, "writes no longer wait for newer files");
         }
     }

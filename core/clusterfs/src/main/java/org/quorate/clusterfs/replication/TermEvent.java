@@ -37,6 +37,7 @@ public sealed interface TermEvent {
      * @param storedRings the voters that each member of the previous term has reported to be on its disk
      * @param ofMinority the members whose disks may still show the term of a minority
      * @param wasOfMajority whether the last term whose tree this member adopted was that of a majority
+     * @param witness the ID of the record that all hellos have named; 0 if there is none
      * @param isQuorate false if this node has lost quorum since the hellos were sent
      */
     record Promised(
@@ -49,14 +50,18 @@ public sealed interface TermEvent {
             Map<Integer, Set<Integer>> storedRings,
             Set<Integer> ofMinority,
             boolean wasOfMajority,
+            long witness,
             boolean isQuorate)
             implements TermEvent {}
 
     /** A member has sent its state, which it does only after its promise. */
     record PromiseSeen(int node, VoteLayout layout) implements TermEvent {}
 
-    /** This member has the tree of the term that it promised. The version is unsigned. */
-    record Adopted(long version) implements TermEvent {}
+    /** This member has the tree of the term that it promised. The version is unsigned, and the witness is that of the promise. */
+    record Adopted(long version, long witness) implements TermEvent {}
+
+    /** qnetd's record shows that the other of these two nodes has gone on alone. */
+    record Outdated(Set<Integer> nodes) implements TermEvent {}
 
     /** A group with another release may write, and has no terms. */
     record Mixed() implements TermEvent {}

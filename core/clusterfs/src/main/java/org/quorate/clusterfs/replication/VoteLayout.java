@@ -51,6 +51,11 @@ public record VoteLayout(
         return 2 * votesOf(nodes) > totalOf(votes);
     }
 
+    /** Returns whether the cluster has two nodes with equal votes. Only such a cluster uses a witness. */
+    boolean isPair() {
+        return votes.size() == 2 && Set.copyOf(votes.values()).size() == 1;
+    }
+
     boolean mayBeQuorate(Set<Integer> nodes) {
         return votesOf(nodes) >= needed;
     }

@@ -24,6 +24,11 @@ record WaitReason(String text, List<Integer> nodeIds, boolean waitsForCorosync) 
     static WaitReason by(ReplicationStateMachine machine, ReplicatedState replicatedState) {
         GroupMemberTable members = machine.members();
         List<CpgProcessId> awaited = machine.policy().awaited();
+        if (machine.policy().awaitsWitness()) {
+            return new WaitReason(
+                            "qnetd has not recorded that this node goes on alone; check corosync-qdevice", List.of())
+                    .ofCorosync();
+        }
         return switch (machine.mode()) {
             case START ->
                 new WaitReason("corosync has not admitted this node to the process group yet", List.of()).ofCorosync();
@@ -36,7 +41,8 @@ record WaitReason(String text, List<Integer> nodeIds, boolean waitsForCorosync) 
             case UPDATE -> updates(machine, replicatedState.leader(), List.of(machine.self()));
             case SYNCED -> {
                 if (!machine.policy().newerFilesOn().isEmpty()) {
-                    yield newerFilesOn(machine.policy().newerFilesOn());
+                    yield newerFilesOn(
+                            machine.policy().newerFilesOn(), machine.policy().witnessObjection());
                 }
                 if (!awaited.isEmpty() && !awaited.contains(machine.self())) {
                     yield naming("no acknowledgement received from %s" + ADVICE, awaited);
@@ -56,9 +62,10 @@ record WaitReason(String text, List<Integer> nodeIds, boolean waitsForCorosync) 
         return new WaitReason(text, nodeIds, true);
     }
 
-    private static WaitReason newerFilesOn(List<Integer> nodes) {
+    private static WaitReason newerFilesOn(List<Integer> nodes, String why) {
         return new WaitReason(
-                nodes(nodes) + " may have newer files; start pmxcfs there (if that is impossible,"
+                nodes(nodes) + " may have newer files" + (why.isEmpty() ? "" : ", because " + why)
+                        + "; start pmxcfs there (if that is impossible,"
                         + " 'quorate fs accept-stale' continues with the files of this node)",
                 nodes);
     }

@@ -1,6 +1,7 @@
 package org.quorate.clusterfs.replication;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.quorate.clusterfs.commit.WriteAuthority;
 import org.quorate.clusterfs.message.CpgProcessId;
@@ -61,6 +62,11 @@ public interface WriteQuorum {
 
     default QdeviceTimeouts deviceTimeouts() {
         return QdeviceTimeouts.DEFAULT;
+    }
+
+    /** Returns the way to the witness, if there is one. Each of its answers is followed by a report of the quorum. */
+    default Optional<WitnessLink> witness() {
+        return Optional.empty();
     }
 
     default VoteLayout layout() {

@@ -144,7 +144,7 @@ class CommitLogTest {
         assertRestartsAs(log.ack(), 1);
         assertThat(restarted().lastTerm()).isEqualTo(LastTerm.NONE);
         assertThat(CommitHello.decode(hello).orThrow().lastTerm()).isNull();
-        assertThat(new CommitHello(WriteAuthority.MAJORITY, 7, log.state(), Map.of(), LastTerm.NONE).encode())
+        assertThat(new CommitHello(WriteAuthority.MAJORITY, 7, log.state(), Map.of(), LastTerm.NONE, 0).encode())
                 .startsWith(hello);
     }
 
@@ -257,7 +257,9 @@ class CommitLogTest {
                         new LastTerm.Voters(Map.of(1, 1, 2, 1), 2),
                         Set.of(3),
                         4,
-                        LastTerm.Standing.CURRENT));
+                        LastTerm.Standing.CURRENT,
+                        new LastTerm.Witness(6, 8)),
+                6);
         assertThat(CommitHello.decode(hello.encode()).orThrow().encode()).isEqualTo(hello.encode());
         byte[] file = storage.read();
         Random random = new Random(1);

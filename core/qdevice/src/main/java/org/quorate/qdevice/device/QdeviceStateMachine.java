@@ -4,11 +4,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.base.RingId;
 import org.quorate.base.VoteTenure;
+import org.quorate.base.WitnessRecord;
 import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
@@ -37,6 +40,7 @@ public final class QdeviceStateMachine {
     final HeuristicsScheduler heuristics;
     final List<QnetdClientConnection> links = new ArrayList<>();
     final QnetdServerSelector choice;
+    final WitnessRelay witness;
     Poll lastPoll = new Poll(false, RingId.NONE, 0);
 
     /** Whether corosync has a new ring and serves no clients until it is polled or {@code sync_timeout} expires. */
@@ -64,6 +68,7 @@ public final class QdeviceStateMachine {
                 HeuristicsSettings.read(new CmapSettingsReader(map), settings, host), host, timers, this::sendNews);
         nextVote = timers.create("vote", this::vote);
         choice = new QnetdServerSelector(this);
+        witness = new WitnessRelay(this);
         for (int index = 0; index < settings.servers.size(); index++) {
             links.add(new QnetdClientConnection(this, index));
         }
@@ -132,6 +137,14 @@ public final class QdeviceStateMachine {
 
     public void onGroupMessage(int senderNodeId, byte[] message) {
         choice.onMessage(senderNodeId, message);
+    }
+
+    /**
+     * Carries out a request of pmxcfs. The caller gets nothing if a qnetd whose vote this node needs is out of reach, or if
+     * another request comes first.
+     */
+    public void askWitness(WitnessRecord.Request request, Consumer<Optional<WitnessRecord>> caller) {
+        witness.ask(request, caller);
     }
 
     // ---- Reactions

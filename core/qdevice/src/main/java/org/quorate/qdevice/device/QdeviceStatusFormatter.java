@@ -2,13 +2,14 @@ package org.quorate.qdevice.device;
 
 import java.util.List;
 import java.util.function.LongFunction;
+import org.quorate.base.WitnessRecord;
 import org.quorate.qdevice.QdeviceStatusTextBuilder;
 import org.quorate.qdevice.device.HeuristicsScheduler.Cause;
 import org.quorate.qdevice.wire.QnetNodeListEntry;
 
 /**
  * Formats the status that corosync-qdevice-tool prints (spec 80 §10.2). Additional lines appear only with a second
- * qnetd or during a handover.
+ * qnetd, with a witness, or during a handover.
  */
 public final class QdeviceStatusFormatter {
     private static final List<String> STATES = List.of("not set", "member", "dead", "leaving");
@@ -105,6 +106,10 @@ public final class QdeviceStatusFormatter {
         lines.addIf(
                 link.voteLease.handoverLeftMillis() > 0,
                 "Vote counts in:\t\t" + link.voteLease.handoverLeftMillis() + "ms");
+        WitnessRecord record = qdeviceStateMachine.witness.recordOf(link);
+        if (record != null && record.id() != 0) {
+            lines.add("Witness:\t\t" + (record.isStored() ? "Yes" : "Cannot write"));
+        }
         HeuristicsScheduler runs = qdeviceStateMachine.heuristics;
         lines.addIf(
                 runs.plan.isOn(),

@@ -160,6 +160,10 @@ final class QnetdClientConnection implements QnetConnection.Receiver {
                     true,
                     QdeviceProblemCodes.QNETD_ERROR + error);
         }
+        if (kind == QnetMessageType.ECHO_REPLY && reply.has(TlvOptionType.WITNESS_REQUEST)) {
+            qdeviceStateMachine.witness.onReply(this, reply);
+            return;
+        }
         int number = (int) reply.number(TlvOptionType.SEQUENCE);
         boolean isExpected = switch (kind) {
             case PREINIT_REPLY -> state == State.AWAITING_PREINIT_REPLY && number == sequence;
@@ -195,7 +199,7 @@ final class QnetdClientConnection implements QnetConnection.Receiver {
         connection()
                 .send(nextRequest()
                         .withAll(TlvOptionType.SUPPORTED_MESSAGES, QnetMessageType.values())
-                        .withAll(TlvOptionType.SUPPORTED_OPTIONS, TlvOptionType.values())
+                        .withAll(TlvOptionType.SUPPORTED_OPTIONS, TlvOptionType.ofCorosync())
                         .with(TlvOptionType.NODE_ID, settings.nodeId)
                         .with(TlvOptionType.ALGORITHM, settings.algorithm)
                         .with(TlvOptionType.HEARTBEAT, settings.heartbeatMillis)
@@ -267,6 +271,7 @@ final class QnetdClientConnection implements QnetConnection.Receiver {
         // The vote is withdrawn before the connection is closed, because qnetd then gives it to the other side.
         voteLease.onDisconnected();
         qdeviceStateMachine.vote();
+        qdeviceStateMachine.witness.onDisconnected(this);
         connection().close();
         connection = null;
         nodeListReporter = null;

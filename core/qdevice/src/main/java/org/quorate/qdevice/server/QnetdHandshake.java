@@ -1,7 +1,9 @@
 package org.quorate.qdevice.server;
 
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.WitnessRecord;
 import org.quorate.base.log.Level;
 import org.quorate.base.time.Timer;
 import org.quorate.qdevice.QnetConnection;
@@ -77,6 +79,10 @@ final class QnetdHandshake implements QnetConnection.Receiver {
                     "Client wants to send too long message " + QnetMessageFraming.length(message) + " bytes");
             QnetdRequestException.unless(
                     request.defect() == null, QnetdErrorCode.UNDECODABLE, String.valueOf(request.defect()));
+            if (kind == QnetMessageType.ECHO_REQUEST && answersAsWitness(request)) {
+                // This is no sign of life. Otherwise qnetd would time a dead node out later than its heartbeats imply.
+                return;
+            }
             handle(kind, request, message);
         } catch (QnetdRequestException exception) {
             connection.send(request.reply()
@@ -87,6 +93,23 @@ final class QnetdHandshake implements QnetConnection.Receiver {
         if (qnetdRequestHandler != null) {
             awaitSignOfLife();
         }
+    }
+
+    private boolean answersAsWitness(TlvOptions echo) {
+        QnetdWitness witness = server.witness;
+        Optional<WitnessRecord.Request> request = WitnessRecord.Request.parse(echo.text(TlvOptionType.WITNESS_REQUEST));
+        if (witness == null || qnetdRequestHandler == null || cluster == null || request.isEmpty()) {
+            return false;
+        }
+        witness.answer(
+                cluster,
+                qnetdRequestHandler.client(),
+                request.get(),
+                record -> connection.send(echo.reply()
+                        .copy(TlvOptionType.WITNESS_REQUEST, echo)
+                        .with(TlvOptionType.WITNESS_RECORD, record.text())
+                        .as(QnetMessageType.ECHO_REPLY)));
+        return true;
     }
 
     private QnetdErrorCode complain(QnetdRequestException exception) {
@@ -168,7 +191,7 @@ final class QnetdHandshake implements QnetConnection.Receiver {
             reply.withAll(TlvOptionType.SUPPORTED_MESSAGES, QnetMessageType.values());
         }
         if (request.has(TlvOptionType.SUPPORTED_OPTIONS)) {
-            reply.withAll(TlvOptionType.SUPPORTED_OPTIONS, TlvOptionType.values());
+            reply.withAll(TlvOptionType.SUPPORTED_OPTIONS, TlvOptionType.ofCorosync());
         }
         connection.send(reply.copy(TlvOptionType.SEQUENCE, request)
                 .with(TlvOptionType.MAX_REQUEST_BYTES, settings.advanced().number("max_client_receive_size"))

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.base.time.Timers;
 import org.quorate.qdevice.QdeviceLog;
@@ -16,7 +17,7 @@ import org.quorate.qdevice.wire.TieBreaker;
 import org.quorate.qdevice.wire.TlsMode;
 
 /**
- * Implements corosync-qnetd as a deterministic, single-threaded object. It keeps no state for a cluster whose last
+ * Implements corosync-qnetd as a deterministic, single-threaded object. It keeps no votes for a cluster whose last
  * client has disconnected.
  *
  * <p>Nor does it store any. After a restart it may give the vote to B while A, which has not noticed the restart, still
@@ -41,6 +42,9 @@ public final class QnetdServer {
 
     int connections;
 
+    @Nullable
+    QnetdWitness witness;
+
     private final Predicate<String> hasCertificate;
 
     /** Creates a server that has signed no certificates. */
@@ -58,6 +62,11 @@ public final class QnetdServer {
         this.settings = settings;
         this.timers = timers;
         this.log = log;
+    }
+
+    /** Makes the server a witness. Without that it only votes, as corosync-qnetd does. */
+    public void keepRecordsIn(QnetdWitness records) {
+        witness = records;
     }
 
     /**

@@ -1,5 +1,7 @@
 package org.quorate.qdevice.wire;
 
+import java.util.EnumSet;
+
 /**
  * The TLV options that a message can contain (spec 80 §2.3). Each has a number, a length in bytes (0 for any length),
  * and a range for its first byte.
@@ -28,7 +30,11 @@ public enum TlvOptionType implements WireCodedEnum {
     QUORATE(20, 1, 0, 1),
     TIE_BREAKER(21, 5, 1, 3),
     HEURISTICS(22, 1, 1, 2),
-    KEEP_ACTIVE(23, 1, 0, 1);
+    KEEP_ACTIVE(23, 1, 0, 1),
+
+    /** This option and the next are Quorate's own. They travel in Echo messages, which any other qnetd returns unchanged. */
+    WITNESS_REQUEST(0x5101, 0),
+    WITNESS_RECORD(0x5102, 0);
 
     final int bytes;
     private final int code;
@@ -44,6 +50,11 @@ public enum TlvOptionType implements WireCodedEnum {
         this.bytes = bytes;
         this.least = least;
         this.most = most;
+    }
+
+    /** Returns the options that are announced as supported. */
+    public static TlvOptionType[] ofCorosync() {
+        return EnumSet.range(SEQUENCE, KEEP_ACTIVE).toArray(TlvOptionType[]::new);
     }
 
     @Override

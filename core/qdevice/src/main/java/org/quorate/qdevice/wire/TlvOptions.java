@@ -115,7 +115,11 @@ public final class TlvOptions {
     }
 
     public String clusterName() {
-        return SurrogateEscape.decode(value(TlvOptionType.CLUSTER_NAME));
+        return text(TlvOptionType.CLUSTER_NAME);
+    }
+
+    public String text(TlvOptionType option) {
+        return SurrogateEscape.decode(value(option));
     }
 
     public RingId ring() {
@@ -160,6 +164,10 @@ public final class TlvOptions {
                         Long.BYTES));
     }
 
+    public TlvOptions with(TlvOptionType option, String text) {
+        return add(option, text.getBytes(SurrogateEscape.CHARSET));
+    }
+
     public TlvOptions with(TlvOptionType option, boolean isOn) {
         return with(option, isOn ? 1 : 0);
     }
@@ -181,7 +189,7 @@ public final class TlvOptions {
     }
 
     public TlvOptions withClusterName(String name) {
-        return add(TlvOptionType.CLUSTER_NAME, name.getBytes(SurrogateEscape.CHARSET));
+        return with(TlvOptionType.CLUSTER_NAME, name);
     }
 
     public TlvOptions withRing(RingId ring) {

@@ -7,11 +7,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.quorate.base.VoteTenure;
 import org.quorate.base.VotequorumFlag;
+import org.quorate.base.WitnessRecord;
 import org.quorate.config.key.ConfigKeyValues;
 import org.quorate.config.key.QuorumConfigKeys;
 import org.quorate.engine.CpgConfiguration;
@@ -223,6 +225,40 @@ public final class QdeviceSimulation implements SimulationObserver {
         if (process != null && process.client == client) {
             process.simulatedEventLoop.post(() -> news.accept(process.qdeviceStateMachine));
         }
+    }
+
+    /** Passes a request of pmxcfs to the node's QDevice. The answer is empty if that does not run, or ends first. */
+    public void askWitness(int nodeId, WitnessRecord.Request request, Consumer<Optional<WitnessRecord>> caller) {
+        SimulatedQdeviceProcess process = processes.get(nodeId);
+        if (process == null || !process.simulatedEventLoop.isAlive()) {
+            caller.accept(Optional.empty());
+            return;
+        }
+        CompletableFuture<Optional<WitnessRecord>> answer = new CompletableFuture<>();
+        Runnable hangUp = () -> answer.complete(Optional.empty());
+        process.simulatedEventLoop.onEnd.add(hangUp);
+        var _ = answer.thenAccept(caller).thenRun(() -> process.simulatedEventLoop.onEnd.remove(hangUp));
+        process.simulatedEventLoop.post(() -> process.qdeviceStateMachine.askWitness(request, answer::complete));
+    }
+
+    /** Returns whether each node's QDevice runs, and reaches witnesses that work. */
+    public boolean areWitnessesSound() {
+        return servers.stream().allMatch(SimulatedQnetd::isSound)
+                && processes.values().stream()
+                                .filter(process ->
+                                        process.simulatedEventLoop.isAlive() && !process.simulatedEventLoop.isPaused)
+                                .count()
+                        == cluster.nodes().size();
+    }
+
+    /** Returns how often the disk of a qnetd has failed, hung or been replaced. */
+    public int diskFaults() {
+        return servers.stream().mapToInt(server -> server.diskFaults).sum();
+    }
+
+    /** Returns how often a qnetd has ended with a record that its disk had failed to store. */
+    public int forgottenWrites() {
+        return servers.stream().mapToInt(server -> server.forgottenWrites).sum();
     }
 
     /** Returns what the node's QDevice reports. systemd removes that file when the process ends. */

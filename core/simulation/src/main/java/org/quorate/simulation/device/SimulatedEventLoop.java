@@ -1,6 +1,7 @@
 package org.quorate.simulation.device;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ final class SimulatedEventLoop {
     private static final long LATENCY_NANOS = 20_000;
 
     final TimerQueue timers = new TimerQueue();
+    final List<Runnable> onEnd = new ArrayList<>();
     boolean isPaused;
 
     private final SimulatedCluster cluster;
@@ -53,6 +55,7 @@ final class SimulatedEventLoop {
             List.copyOf(connections).forEach(SimulatedTcpEndpoint::close);
         }
         isAlive = false;
+        List.copyOf(onEnd).forEach(Runnable::run);
     }
 
     void post(Runnable input) {

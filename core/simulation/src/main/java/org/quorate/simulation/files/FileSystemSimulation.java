@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
@@ -25,6 +26,7 @@ import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.SimulationObserver;
+import org.quorate.simulation.device.QdeviceSimulation;
 import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
 import org.quorate.totem.ConfigurationChange;
 
@@ -68,6 +70,7 @@ public final class FileSystemSimulation implements SimulationObserver {
     private final boolean needMajority;
     private final Map<Integer, Integer> votes = new HashMap<>();
     private final Set<Set<Integer>> nodeLists = new HashSet<>();
+    private @Nullable WitnessHistory witness;
     private boolean isWorking = true;
     private boolean outlivesEngines;
     private boolean replicatesStatus;
@@ -120,6 +123,15 @@ public final class FileSystemSimulation implements SimulationObserver {
 
     boolean replicatesStatus() {
         return replicatesStatus;
+    }
+
+    /** Lets the processes ask their QDevices for the witness. */
+    public void witnessedBy(QdeviceSimulation devices) {
+        witness = new WitnessHistory(this, devices);
+    }
+
+    Optional<WitnessHistory> witness() {
+        return Optional.ofNullable(witness);
     }
 
     /** Starts the workers. */
@@ -453,10 +465,14 @@ public final class FileSystemSimulation implements SimulationObserver {
 
     void memberLeft() {
         waits.memberLeft();
+        witness().ifPresent(WitnessHistory::voteLeftBehind);
     }
 
     /** Is called before a process ends. */
-    void ends() {
+    void ends(SimulatedNode node) {
+        if (!isWithoutPower(node)) {
+            witness().ifPresent(WitnessHistory::voteLeftBehind);
+        }
         waits.processEnds();
         disturbed();
     }
@@ -504,6 +520,7 @@ public final class FileSystemSimulation implements SimulationObserver {
     public void check() {
         waiting.forEach(this::checkWait);
         note(progress.violation());
+        witness().ifPresent(WitnessHistory::sample);
         if (++checks % EQUAL_EVERY == 0) {
             machines.stream()
                     .map(SimulatedFileSystem::process)

@@ -1,18 +1,24 @@
 package org.quorate.simulation.files;
 
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.simulation.InvariantViolation;
 
 /**
  * Checks that a group does not wait for newer files that cannot exist (docs/internals/filesystem-guarantees.md#old-files-accept-no-writes). It never waits
  * if it has all nodes, if a member has been in a quorate group ever since it applied a change, or if it is a majority
- * that has booted after a calm cluster lost power all at once.
+ * that has booted after a calm cluster lost power all at once. Nor does one of two nodes for which the witness vouches.
  */
 final class NoNeedlessWait {
     /** After this time without a fault, every disk has the current term. */
     private static final long CALM_NANOS = 2_000_000_000L;
 
+    /** A node that has missed the witness at first asks again after 10 s. */
+    private static final long POLL_NANOS = 12_000_000_000L;
+
     private final FileSystemSimulation all;
+    private final Map<Integer, Long> vouchedSinceNanos = new HashMap<>();
     private boolean wasCalm;
     private long lastEndNanos = -1;
     private boolean isAfterBlackout;
@@ -44,6 +50,11 @@ final class NoNeedlessWait {
     @Nullable
     InvariantViolation violation(SimulatedPmxcfsProcess process) {
         hasWaited |= !process.newerFilesOn().isEmpty();
+        if (process.newerFilesOn().isEmpty()
+                || !process.isQuorate()
+                || !all.machine(process.nodeId()).isVouchedFor()) {
+            vouchedSinceNanos.put(process.nodeId(), all.nowNanos());
+        }
         String reason = process.newerFilesOn().isEmpty() ? null : reasonNotToWait(process);
         return reason == null
                 ? null
@@ -60,6 +71,9 @@ final class NoNeedlessWait {
         }
         if (process.isCurrent()) {
             return "it has neither lost quorum nor left the group since its last change";
+        }
+        if (all.nowNanos() - vouchedSinceNanos.getOrDefault(process.nodeId(), all.nowNanos()) > POLL_NANOS) {
+            return "the witness knows that its peer has not gone on without it";
         }
         return isAfterBlackout && process.isQuorumArithmetic() && all.isMajority(process.members())
                 ? "a majority has booted after all nodes lost power together"

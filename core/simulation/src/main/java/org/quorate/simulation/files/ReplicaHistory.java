@@ -209,7 +209,8 @@ final class ReplicaHistory {
             RingId heard,
             List<Integer> ringNodes,
             VotequorumInfo votes,
-            int configuredVotes) {
+            int configuredVotes,
+            boolean isWitnessed) {
         if (isQuorate && !quorate) {
             deviceVotesUntilNanos = nowNanos + DEVICE_VOTES_WITHIN_NANOS;
         }
@@ -218,7 +219,7 @@ final class ReplicaHistory {
         boolean hasCastingVote = votes.qdeviceVotes() > 0
                 || votes.has(VotequorumFlag.TWO_NODE)
                 || votes.has(VotequorumFlag.AUTO_TIE_BREAKER);
-        if (quorate && sawNoBreak && !ringNodes.containsAll(writersElsewhere) && hasCastingVote) {
+        if (quorate && sawNoBreak && !ringNodes.containsAll(writersElsewhere) && hasCastingVote && !isWitnessed) {
             add(StaleWriteCause.MOVED_VOTE);
         }
         if (quorate && !isQuorate && !sawNoBreak) {

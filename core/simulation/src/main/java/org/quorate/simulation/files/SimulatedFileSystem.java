@@ -89,6 +89,13 @@ public final class SimulatedFileSystem {
                 && disk.mode() == DiskLatency.Mode.SOUND;
     }
 
+    /** Returns whether a witness knows that this machine has all that its peer has written. */
+    public boolean isVouchedFor() {
+        return all.witness()
+                .filter(witness -> witness.vouchesFor(node.nodeId()))
+                .isPresent();
+    }
+
     /** Ends all faults of the disk. */
     public void repairDisk() {
         store.setFailing(false);
@@ -255,7 +262,7 @@ public final class SimulatedFileSystem {
     public void kill() {
         SimulatedPmxcfsProcess killed = process;
         if (killed != null) {
-            all.ends();
+            all.ends(node);
             history.processEnded();
             isStopping = false;
             process = null;

@@ -196,7 +196,22 @@ final class SimulatedQuorumConnection {
             int configured =
                     rule.votes().values().stream().mapToInt(Integer::intValue).sum();
             machine.history()
-                    .quorumHeard(machine.all().nowNanos(), heardQuorate, heardRing, heardNodes, votes, configured);
+                    .quorumHeard(
+                            machine.all().nowNanos(),
+                            heardQuorate,
+                            heardRing,
+                            heardNodes,
+                            votes,
+                            configured,
+                            machine.all()
+                                    .witness()
+                                    .filter(WitnessHistory::isTrusted)
+                                    .isPresent());
+            if (heardQuorate) {
+                machine.all()
+                        .witness()
+                        .ifPresent(witness -> witness.quorumHeard(machine.node().nodeId(), heardNodes));
+            }
         }
         if (heardQuorate && !heardRing.equals(countedRing)) {
             countedRing = heardRing;

@@ -12,7 +12,8 @@ enum StaleWriteCause {
     TWO_NODE,
     /**
      * A QDevice, a tie breaker or {@code two_node} gave quorum to a partition that wrote, and this node saw no break in
-     * its own quorum. With a QDevice, up to 60 s without quorum are no break.
+     * its own quorum. With a QDevice, up to 60 s without quorum are no break. Two nodes with a
+     * witness that they trust have no such excuse.
      */
     MOVED_VOTE,
     /**
@@ -23,12 +24,15 @@ enum StaleWriteCause {
     /** The node failed before its disk showed a new voter without pmxcfs, and others committed with that vote. */
     UNRECORDED_VOTER,
     /** The node wrote without a majority, and a power loss has erased the record that others joined it. */
-    FORGOTTEN_JOIN;
+    FORGOTTEN_JOIN,
+
+    /** qnetd could not store a record, and has restarted. */
+    UNWITNESSED_TERM;
 
     /** Returns whether any synced write may be lost, regardless of the group that made it. */
     boolean mayLoseSyncedWrites() {
         return switch (this) {
-            case OVERRIDE, LOWERED_VOTES, MIXED_GROUP, TWO_NODE, MOVED_VOTE -> true;
+            case OVERRIDE, LOWERED_VOTES, MIXED_GROUP, TWO_NODE, MOVED_VOTE, UNWITNESSED_TERM -> true;
             case UNRECORDED_DEPARTURE, UNRECORDED_VOTER, FORGOTTEN_JOIN -> false;
         };
     }

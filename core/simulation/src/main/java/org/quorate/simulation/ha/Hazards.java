@@ -61,7 +61,9 @@ final class Hazards {
             if (!machine.hasQuorum()) {
                 withoutQuorum.add(machine);
             }
-            if (machine.hasQuorum() && machine.awaitsNewerFiles()) {
+            if (machine.hasQuorum()
+                    && machine.awaitsNewerFiles()
+                    && !machine.files().isVouchedFor()) {
                 seen.add(kindOfMinority(machine));
             }
             boolean hasWritten = noteVersion(machine);
@@ -102,7 +104,9 @@ final class Hazards {
             return;
         }
         UnsafeSchedule kind = kindOfMinority(machine);
-        if (Collections.disjoint(writers, upToDate)) {
+        if (machine.files().isVouchedFor() && machine.boots() > 1) {
+            seen.add(UnsafeSchedule.COLD_START);
+        } else if (Collections.disjoint(writers, upToDate)) {
             onOldFiles(kind);
         } else if (kind != UnsafeSchedule.MOVED_DEVICE_VOTE || withoutQuorum.contains(machine)) {
             seen.add(kind);

@@ -3,6 +3,7 @@ package org.quorate.simulation.scenario;
 import java.util.List;
 import org.quorate.simulation.device.ProcessLifecycleAction;
 import org.quorate.simulation.device.QdeviceSimulation;
+import org.quorate.simulation.device.SimulatedQnetd;
 
 /** The actions on QDevices and qnetd servers, and their script syntax. */
 final class QdeviceScenarioActions {
@@ -41,6 +42,18 @@ final class QdeviceScenarioActions {
         @Override
         public String text() {
             return "qnetd " + server + " " + ScenarioKeywords.of(fate);
+        }
+    }
+
+    record ServerDiskAction(int server, SimulatedQnetd.Disk disk) implements ScenarioAction.QdeviceAction {
+        @Override
+        public void applyTo(QdeviceSimulation devices) {
+            devices.server(server).setDisk(disk);
+        }
+
+        @Override
+        public String text() {
+            return "qnetd " + server + " disk " + ScenarioKeywords.of(disk);
         }
     }
 
@@ -91,6 +104,9 @@ final class QdeviceScenarioActions {
             line.expect("by");
             return new ServerTimingAction(server, isJump, line.duration("a time"));
         }
+        if (line.accept("disk")) {
+            return new ServerDiskAction(server, line.choice(SimulatedQnetd.Disk.class, "what happens to the disk"));
+        }
         if (line.accept("cut")) {
             line.expect("from");
             return new CutOff(server, line.nodes(nodes));
@@ -101,6 +117,6 @@ final class QdeviceScenarioActions {
                         server,
                         line.choice(
                                 ProcessLifecycleAction.class,
-                                "cut from, reached, slow by, jumps by, or what happens to its process"));
+                                "cut from, reached, slow by, jumps by, disk, or what happens to its process"));
     }
 }

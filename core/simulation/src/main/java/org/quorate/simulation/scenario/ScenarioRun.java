@@ -119,6 +119,9 @@ public final class ScenarioRun {
                 : new FileSystemSimulation(
                         cluster, scenario.setup().files(), scenario.setup().majorityWrites(), this::fileSystemSays);
         devices = QdeviceSimulation.areConfiguredIn(cluster) ? new QdeviceSimulation(cluster, this::note) : null;
+        if (files != null && devices != null) {
+            files.witnessedBy(devices);
+        }
         ha = haSetup == null || files == null
                 ? null
                 : new HaSimulation(haSetup, files, devices, threads, new HaListener());

@@ -13,6 +13,9 @@ enum Cluster {
     /** The search begins two faults later, when two of the nodes have stopped pmxcfs. */
     THREE_NODES_WITH_ONE_MEMBER(3),
     TWO_NODES_WITH_QDEVICE(2),
+    /** qnetd keeps a record. The other clusters with a QDevice have corosync's qnetd. */
+    TWO_NODES_WITH_WITNESS(2),
+
     /** Without {@code wait_for_all}, which only removes some runs. */
     TWO_NODE(2),
     FOUR_NODES_WITH_QDEVICE(4);
@@ -26,7 +29,7 @@ enum Cluster {
     }
 
     boolean hasDevice() {
-        return this == TWO_NODES_WITH_QDEVICE || this == FOUR_NODES_WITH_QDEVICE;
+        return this == TWO_NODES_WITH_QDEVICE || this == TWO_NODES_WITH_WITNESS || this == FOUR_NODES_WITH_QDEVICE;
     }
 
     boolean isMajority(int nodes) {

@@ -59,7 +59,8 @@ final class Knowledge {
 
     private enum Change {
         FORGET_MEMORY,
-        END_FAILOVER
+        END_FAILOVER,
+        VOUCH
     }
 
     private final Pool pool;
@@ -142,9 +143,25 @@ final class Knowledge {
                     last.voters(),
                     last.uninformed(),
                     last.daemon(),
-                    last.standing())));
+                    last.standing(),
+                    last.witness())));
         }
         return renumbered[next];
+    }
+
+    Knowledge with(LastTerm.Witness witness) {
+        return witness.equals(last().witness())
+                ? this
+                : derive(witness, own -> own.with(own.last().with(witness)));
+    }
+
+    /** Returns the announcement of a node for which the witness vouches. */
+    Knowledge vouched() {
+        return derive(Change.VOUCH, own -> own.with(own.last().with(LastTerm.Standing.JOINING)));
+    }
+
+    int sharedTerm() {
+        return (int) last().witness().sharedTerm();
     }
 
     /** Returns the state after each node n has got the number {@code names[n]}. */
@@ -162,7 +179,8 @@ final class Knowledge {
                                         last.voters().needed()),
                                 renamed(last.uninformed(), names),
                                 last.daemon(),
-                                last.standing()),
+                                last.standing(),
+                                last.witness()),
                         renamed(state.informed(), names),
                         new JoinCounts(renamed(state.joins().byNode(), names), Set.of()),
                         renamed(state.unconfirmed(), names),
@@ -182,12 +200,13 @@ final class Knowledge {
 
     @Override
     public String toString() {
-        return "term %d of %s, voters %s, uninformed %s, %s"
+        return "term %d of %s, voters %s, uninformed %s, %s, %s"
                 .formatted(
                         number,
                         Cluster.letters(members),
                         Cluster.letters(voters),
                         Cluster.letters(Cluster.mask(last().uninformed())),
-                        last().standing());
+                        last().standing(),
+                        last().witness());
     }
 }

@@ -23,6 +23,14 @@ final class Machine {
     /** The number above which the ring's terms begin, as the ring's sequence gives it. */
     int ringBase;
 
+    /** The term that the witness has as missed by this node, and the one on the witness's disk. */
+    int missed;
+
+    int missedOnDisk;
+
+    /** Whether the peer may have taken up this process's offer of a witness. */
+    boolean isOfferOpen;
+
     boolean isQuorate;
     boolean isForced;
     boolean runsPmxcfs;
@@ -48,6 +56,9 @@ final class Machine {
     @Nullable
     LossCause unrecorded;
 
+    /** Whether the peer has gone on alone, and the witness has lost that or was not agreed on. */
+    boolean isUnwitnessed;
+
     boolean hasLentVote;
     boolean hasCommitted;
     boolean isUnbroken;
@@ -64,6 +75,10 @@ final class Machine {
         copy.peers = peers;
         copy.joined = joined;
         copy.ringBase = ringBase;
+        copy.missed = missed;
+        copy.missedOnDisk = missedOnDisk;
+        copy.isOfferOpen = isOfferOpen;
+        copy.isUnwitnessed = isUnwitnessed;
         copy.isQuorate = isQuorate;
         copy.isForced = isForced;
         copy.runsPmxcfs = runsPmxcfs;
@@ -101,12 +116,14 @@ final class Machine {
 
     /** Returns a value that is equal for equal states. */
     Key key() {
-        long rest = ringBase;
+        long rest = (ringBase * 32L + missed) * 32 + missedOnDisk;
         for (int nodes : new int[] {ring, peers, joined, writersElsewhere, joinedOffDisk, unrecordedVoters}) {
             rest = rest << 4 | nodes;
         }
         for (boolean flag : new boolean[] {
             isQuorate,
+            isOfferOpen,
+            isUnwitnessed,
             isForced,
             runsPmxcfs,
             hasAdopted,
@@ -135,6 +152,9 @@ final class Machine {
 
     @Override
     public String toString() {
-        return knows + (hasChange ? ", has the change" : "") + (lateDisk == null ? "" : "; on disk: " + lateDisk);
+        return knows
+                + (missed == 0 ? "" : ", has missed term " + missed)
+                + (hasChange ? ", has the change" : "")
+                + (lateDisk == null ? "" : "; on disk: " + lateDisk);
     }
 }

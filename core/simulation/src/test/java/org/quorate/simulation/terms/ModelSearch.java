@@ -107,7 +107,8 @@ final class ModelSearch {
         Arrays.setAll(ids, node -> idsUnderAllNamings(world.machines[node]));
         int[] best = {Integer.MAX_VALUE};
         int[] row = new int[cluster.size + 1];
-        row[cluster.size] = (world.isWritten ? 1 : 0) | (world.isAfterBlackout ? 2 : 0);
+        row[cluster.size] =
+                (world.isWritten ? 1 : 0) | (world.isAfterBlackout ? 2 : 0) | (world.isWitnessFailing ? 4 : 0);
         for (int naming = 0; naming < namings.size(); naming++) {
             for (int node = 0; node < cluster.size; node++) {
                 row[namings.get(naming)[node]] = ids[node][naming];
@@ -123,6 +124,7 @@ final class ModelSearch {
         Arrays.setAll(world.machines, node -> machines.get(row[node]));
         world.isWritten = (row[cluster.size] & 1) != 0;
         world.isAfterBlackout = (row[cluster.size] & 2) != 0;
+        world.isWitnessFailing = (row[cluster.size] & 4) != 0;
         return world;
     }
 

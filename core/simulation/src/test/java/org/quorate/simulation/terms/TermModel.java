@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.commit.LastTerm.Standing;
 import org.quorate.clusterfs.replication.TermEvent;
 
 /**
@@ -88,6 +89,9 @@ final class TermModel {
                 addStepsOfNode(node);
             }
         }
+        if (world.witness().exists()) {
+            addStepsOfWitness();
+        }
         if (world.isHealthy()) {
             fault(
                     "%s lose power together",
@@ -97,6 +101,19 @@ final class TermModel {
                         }
                         next.isAfterBlackout = true;
                     });
+        }
+    }
+
+    private void addStepsOfWitness() {
+        fault("qnetd loses its disk", 0, next -> next.witness().loseDisk());
+        if (world.isWitnessFailing) {
+            repair("qnetd's disk works again", 0, next -> next.witness().repairDisk(false));
+            repair(
+                    "qnetd restarts, and its disk works again",
+                    0,
+                    next -> next.witness().repairDisk(true));
+        } else {
+            fault("qnetd's disk fails", 0, next -> next.isWitnessFailing = true);
         }
     }
 
@@ -178,10 +195,14 @@ final class TermModel {
             if (!world.isWritten) {
                 repair("%s commit the change", group, next -> next.write(group));
             }
+            addStepsInTerm(group);
+            return;
+        }
+        if (isQuorate && world.witness().judges(group) && addStepsWithWitness(ring, group)) {
             return;
         }
         if (isQuorate && awaited(world, group) == 0) {
-            addTerms(group);
+            addTerms(group, "", _ -> {});
             return;
         }
         repair("%s exchange their files, and wait", group, next -> next.exchangeTrees(group));
@@ -192,24 +213,75 @@ final class TermModel {
         }
     }
 
+    private void addStepsInTerm(int group) {
+        if (!world.witness().exists() || group != cluster.all) {
+            return;
+        }
+        if (!world.witness().isAgreed() && world.those(group, each -> each.lateDisk != null) == 0) {
+            repair("%s poll the witness, and begin a term", group, next -> next.beginTerm(group, group, true, group));
+        }
+        for (int node : each(world.those(group, each -> each.lateDisk != null && each.hasCommitted))) {
+            if (world.first(group & ~(1 << node)).lateDisk == null
+                    && world.witness().canHoldBack(world.machines[node])) {
+                repair(
+                        "fsync succeeds without the disk of %s",
+                        1 << node, next -> next.witness().holdBack(next.machines[node]));
+            }
+        }
+    }
+
+    /** Adds the ways in which a node that is alone can begin a term or be refused, and returns whether there is one. */
+    private boolean addStepsWithWitness(int ring, int group) {
+        WitnessModel witness = world.witness();
+        boolean hasPeersVote = ring == cluster.all;
+        if (witness.passesAlone(group) && (hasPeersVote || !witness.isBound(group))) {
+            fault(
+                    "%s begins a term, and does not reach qnetd",
+                    group, next -> {
+                        next.witness().bypass(group);
+                        next.beginTerm(group, group, true, group);
+                    });
+        }
+        if (witness.isOutdated(group)) {
+            if (witness.passesAlone(group) && hasPeersVote) {
+                addTerms(group, "", _ -> {});
+            } else {
+                repair("qnetd refuses %s", group, next -> next.witness().refuse(group));
+            }
+            return witness.passesAlone(group);
+        }
+        if (awaited(world, group) != 0) {
+            return false;
+        }
+        fault(
+                "%s tells qnetd of a term, and does not begin it",
+                group, next -> next.witness().claim(group));
+        addTerms(group, "qnetd is told, and ", next -> next.witness().claim(group));
+        return true;
+    }
+
     private static int awaited(World world, int group) {
         return world.first(group).isForced ? 0 : world.decide(group).awaited();
     }
 
-    private void addTerms(int group) {
-        repair("%s begin a term", group, next -> next.beginTerm(group, group, true, group));
+    private void addTerms(int group, String prefix, Consumer<World> first) {
+        repair(prefix + "%s begin a term", group, first.andThen(next -> next.beginTerm(group, group, true, group)));
         for (int each = 0; each <= group; each++) {
             int some = each;
             if ((some & ~group) != 0) {
                 continue;
             }
             if (some != 0) {
-                fault("%s promise a term, and see no state", some, next -> next.beginTerm(group, some, false, 0));
+                fault(
+                        prefix + "%s promise a term, and see no state",
+                        some,
+                        first.andThen(next -> next.beginTerm(group, some, false, 0)));
             }
             if (some != group) {
                 fault(
-                        "all promise a term, but only %s get its tree",
-                        some, next -> next.beginTerm(group, group, true, some));
+                        prefix + "all promise a term, but only %s get its tree",
+                        some,
+                        first.andThen(next -> next.beginTerm(group, group, true, some)));
             }
             if (some != group && Integer.bitCount(some) > 1) {
                 fault(
@@ -250,6 +322,11 @@ final class TermModel {
         }
         if (world.those(group, machine -> machine.wasLastRunning) != 0) {
             return "a member was the last node running";
+        }
+        if (world.isAfterBlackout
+                && world.witness().isAgreed()
+                && world.first(group).knows.last().standing() != Standing.LEFT_VOTE_BEHIND) {
+            return "both nodes lost power together, and the witness has kept its record";
         }
         return world.isAfterBlackout && world.cluster.isMajority(group)
                 ? "a majority has booted after all nodes lost power together"

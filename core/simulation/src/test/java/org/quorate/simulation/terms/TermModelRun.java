@@ -14,9 +14,11 @@ public final class TermModelRun implements LongFunction<String> {
     private static final List<Bound> BOUNDS = List.of(
             new Bound(Cluster.TWO_NODES_WITH_QDEVICE, 3),
             new Bound(Cluster.TWO_NODE, 3),
+            new Bound(Cluster.TWO_NODES_WITH_WITNESS, 3),
             new Bound(Cluster.THREE_NODES, 3),
             new Bound(Cluster.FOUR_NODES_WITH_QDEVICE, 2),
             new Bound(Cluster.TWO_NODES_WITH_QDEVICE, 4),
+            new Bound(Cluster.TWO_NODES_WITH_WITNESS, 4),
             new Bound(Cluster.THREE_NODES_WITH_ONE_MEMBER, 3),
             new Bound(Cluster.THREE_NODES, 4));
 

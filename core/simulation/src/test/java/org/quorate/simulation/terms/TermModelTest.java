@@ -17,7 +17,7 @@ class TermModelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"THREE_NODES, 3", "TWO_NODES_WITH_QDEVICE, 3", "TWO_NODE, 3"})
+    @CsvSource({"THREE_NODES, 3", "TWO_NODES_WITH_QDEVICE, 3", "TWO_NODES_WITH_WITNESS, 3", "TWO_NODE, 3"})
     void withoutTheDocumentedCausesNothingIsLostAndNobodyWaitsNeedlessly(Cluster cluster, int faults) {
         assertHolds(cluster, faults);
     }
@@ -28,6 +28,7 @@ class TermModelTest {
         "THREE_NODES, 4",
         "THREE_NODES_WITH_ONE_MEMBER, 3",
         "TWO_NODES_WITH_QDEVICE, 5",
+        "TWO_NODES_WITH_WITNESS, 4",
         "TWO_NODE, 6",
         "FOUR_NODES_WITH_QDEVICE, 3"
     })
@@ -42,6 +43,7 @@ class TermModelTest {
     void eachDocumentedCauseLosesAChange(LossCause cause) {
         Cluster cluster = switch (cause) {
             case TWO_NODE -> Cluster.TWO_NODE;
+            case UNWITNESSED_TERM -> Cluster.TWO_NODES_WITH_WITNESS;
             case UNRECORDED_DEPARTURE, UNRECORDED_VOTER -> Cluster.THREE_NODES;
             case OVERRIDE, LOWERED_VOTES, MIXED_GROUP, MOVED_VOTE, FORGOTTEN_JOIN, UNSYNCED_CHANGE ->
                 Cluster.TWO_NODES_WITH_QDEVICE;

@@ -30,6 +30,8 @@ final class World {
     /** Whether a healthy cluster has lost power all at once, and nobody has promised a term since. */
     boolean isAfterBlackout;
 
+    boolean isWitnessFailing;
+
     /** The documented causes of a loss that the last step has brought about. They are no part of the state. */
     final Set<LossCause> causes = EnumSet.noneOf(LossCause.class);
 
@@ -67,7 +69,12 @@ final class World {
         }
         copy.isWritten = isWritten;
         copy.isAfterBlackout = isAfterBlackout;
+        copy.isWitnessFailing = isWitnessFailing;
         return copy;
+    }
+
+    WitnessModel witness() {
+        return new WitnessModel(this);
     }
 
     /** Returns those of the nodes that meet a condition. */
@@ -110,6 +117,9 @@ final class World {
                 // The documented break: one node leaves, another joins, and those that stay are no majority.
                 machine.isUnbroken = false;
             }
+            if (machine.knows.last().witness().id() != 0 && (machine.knows.members & ring & ~stayed) != 0) {
+                machine.isUnbroken = false;
+            }
             machine.joined |= machine.runsPmxcfs ? ring & ~stayed : 0;
             machine.joinedOffDisk |= machine.runsPmxcfs && machine.lateDisk == null ? 0 : ring & ~stayed;
             machine.ring = ring;
@@ -149,15 +159,16 @@ final class World {
         if (isQuorate) {
             machine.joined = 0;
         } else {
-            machine.isUnbroken &= cluster == Cluster.TWO_NODES_WITH_QDEVICE;
+            machine.isUnbroken &= cluster.size == 2 && cluster.hasDevice();
         }
     }
 
-    private void noteCastingVote(Machine machine) {
+    void noteCastingVote(Machine machine) {
         for (int node : each(groupOf(machine.ring))) {
             Knowledge knows = machines[node].knows;
             boolean sawNoBreak = knows.last().isOpen() || knows.isInFailover();
-            if (sawNoBreak && (machines[node].writersElsewhere & ~machine.ring) != 0) {
+            boolean isHidden = !witness().exists() || machines[node].isUnwitnessed;
+            if (sawNoBreak && isHidden && (machines[node].writersElsewhere & ~machine.ring) != 0) {
                 causes.add(LossCause.MOVED_VOTE);
             } else if (cluster == Cluster.TWO_NODE && knows.last().standing() == Standing.LEFT_WITH_VOTE) {
                 causes.add(LossCause.TWO_NODE);
@@ -267,6 +278,7 @@ final class World {
         machine.runsPmxcfs = false;
         machine.hasAdopted = false;
         machine.isUnbroken = false;
+        machine.isOfferOpen = false;
         machine.joined = 0;
     }
 
@@ -281,14 +293,20 @@ final class World {
 
     // ---- terms
 
-    private int version(int group) {
+    int version(int group) {
         return those(group, machine -> machine.hasChange) == 0 ? 0 : 1;
     }
 
     Knowledge.Decision decide(int group) {
         List<Knowledge> announcements = new ArrayList<>();
         for (int node : each(group)) {
-            announcements.add(machines[node].knows.announcement(machines[node].ring, group));
+            Knowledge announcement = machines[node].knows.announcement(machines[node].ring, group);
+            announcements.add(
+                    witness().vouchesFor(group)
+                                    && !announcement.last().isOpen()
+                                    && announcement.last().standing() != Standing.EXEMPT
+                            ? announcement.vouched()
+                            : announcement);
         }
         return pool.decide(group, announcements, version(group));
     }
@@ -320,6 +338,7 @@ final class World {
             int reports,
             int ofMinority,
             boolean wasOfMajority,
+            long witness,
             boolean isQuorate) {}
 
     /**
@@ -330,11 +349,8 @@ final class World {
         Knowledge.Decision decision = decide(group);
         int ring = first(group).ring;
         int version = version(group);
-        int number = first(group).isForced ? 0 : first(group).ringBase;
-        for (int node : each(group)) {
-            number = Math.max(number, machines[node].knows.number);
-        }
-        number++;
+        int number = nextNumber(group);
+        long witness = witness().agree(group);
         for (int node : each(group)) {
             if (machines[node].unrecorded != null) {
                 for (int member : each(promising)) {
@@ -359,6 +375,7 @@ final class World {
                     reports[node],
                     ofMinority,
                     machine.isTermOfMajority,
+                    witness,
                     machine.isQuorate);
             machine.knows = machine.knows.after(promise, () -> event(promise));
             for (int sender : each(areStatesDelivered && Integer.bitCount(group) > 1 ? promising : 0)) {
@@ -368,7 +385,8 @@ final class World {
         }
         for (int node : each(adopting)) {
             Machine machine = machines[node];
-            machine.knows = machine.knows.after(new TermEvent.Adopted(version));
+            machine.knows = machine.knows.after(new TermEvent.Adopted(version, witness));
+            machine.isOfferOpen &= group != cluster.all;
             machine.hasChange = version == 1;
             machine.hasAdopted = true;
             if (machine.lateDisk == null && cluster.isMajority(group)) {
@@ -387,6 +405,14 @@ final class World {
         }
         isAfterBlackout = false;
         noteMissed(group);
+    }
+
+    int nextNumber(int group) {
+        int number = first(group).isForced ? 0 : first(group).ringBase;
+        for (int node : each(group)) {
+            number = Math.max(number, machines[node].knows.number);
+        }
+        return number + 1;
     }
 
     /** Returns the voters that the disks of the members who have just left show, in four bits for each node. */
@@ -418,6 +444,7 @@ final class World {
                 reports,
                 Cluster.set(promise.ofMinority()),
                 promise.wasOfMajority(),
+                promise.witness(),
                 promise.isQuorate());
     }
 
@@ -472,6 +499,11 @@ final class World {
 
     // ---- bookkeeping
 
+    private static Knowledge renumbered(Knowledge knows, IntUnaryOperator next) {
+        return knows.renumbered(next.applyAsInt(knows.number))
+                .with(new LastTerm.Witness(knows.last().witness().id(), next.applyAsInt(knows.sharedTerm())));
+    }
+
     private int highestNumber() {
         return 31 - Integer.numberOfLeadingZeros(numbersInUse());
     }
@@ -480,6 +512,10 @@ final class World {
         int used = 1;
         for (Machine machine : machines) {
             used |= 1 << machine.knows.number | 1 << machine.onDisk().number | 1 << machine.ringBase;
+            used |= 1 << machine.knows.sharedTerm()
+                    | 1 << machine.onDisk().sharedTerm()
+                    | 1 << machine.missed
+                    | 1 << machine.missedOnDisk;
         }
         return used;
     }
@@ -487,6 +523,7 @@ final class World {
     /** Forgets what no later step can observe, so that more states are equal. Of the term numbers, only the order matters. */
     void normalize() {
         noteUnrecorded();
+        witness().normalize();
         for (Machine machine : machines) {
             if (!machine.isInIntactRing() || !(machine.isQuorate || cluster.isHalf(machine.ring))) {
                 machine.ringBase = 0;
@@ -506,14 +543,17 @@ final class World {
                 machine.unrecordedVoters = 0;
                 machine.writersElsewhere = 0;
                 machine.hasLentVote = false;
+                machine.isUnwitnessed = false;
             }
         }
         int used = numbersInUse();
         IntUnaryOperator next = number -> Integer.bitCount(used & (1 << number) - 1);
         for (Machine machine : machines) {
             Knowledge disk = machine.lateDisk;
-            machine.knows = machine.knows.renumbered(next.applyAsInt(machine.knows.number));
-            machine.lateDisk = disk == null ? null : disk.renumbered(next.applyAsInt(disk.number));
+            machine.knows = renumbered(machine.knows, next);
+            machine.lateDisk = disk == null ? null : renumbered(disk, next);
+            machine.missed = next.applyAsInt(machine.missed);
+            machine.missedOnDisk = next.applyAsInt(machine.missedOnDisk);
             machine.ringBase = next.applyAsInt(machine.ringBase);
         }
     }

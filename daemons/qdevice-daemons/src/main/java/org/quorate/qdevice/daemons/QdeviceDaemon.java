@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.base.RingId;
 import org.quorate.base.VoteTenure;
+import org.quorate.base.WitnessRecord;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.client.Cluster;
@@ -291,6 +292,11 @@ public final class QdeviceDaemon implements QdeviceDaemonRunner.RunningDaemon, Q
         return command.equals("status")
                 ? Optional.of(QdeviceStatusFormatter.of(qdeviceStateMachine, verbose, loop::date))
                 : Optional.empty();
+    }
+
+    @Override
+    public void askWitness(WitnessRecord.Request request, Consumer<Optional<WitnessRecord>> caller) {
+        qdeviceStateMachine.askWitness(request, caller);
     }
 
     /** Withdraws the vote. That happens before the connections close, which they do when the process exits. */

@@ -65,6 +65,8 @@ public final class QnetdDaemon implements QdeviceDaemonRunner.RunningDaemon {
         authority = new QnetdCertificateAuthority(
                 new NssDatabase(Path.of(settings.advanced().text("nss_db_dir"))));
         server = new QnetdServer(settings, authority::hasSigned, loop.timers, log);
+        WitnessFile.open(Path.of(settings.advanced().text("witness_dir")), loop, log)
+                .ifPresent(server::keepRecordsIn);
         String nickname = settings.advanced().text("cert_nickname");
         tls = settings.tls() == TlsMode.UNSUPPORTED
                 ? null

@@ -20,6 +20,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.quorate.base.WitnessRecord;
 import org.quorate.base.log.Level;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.qdevice.QdeviceAdvancedSettings;
@@ -42,6 +44,11 @@ public final class QdeviceControlSocket implements Closeable {
          * @return the answer, or an empty result for an unknown command
          */
         Optional<String> answer(String command, boolean verbose, String cluster);
+
+        /** Carries out a request of pmxcfs, which only a QDevice can. */
+        default void askWitness(WitnessRecord.Request request, Consumer<Optional<WitnessRecord>> caller) {
+            caller.accept(Optional.empty());
+        }
     }
 
     private final ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -94,11 +101,24 @@ public final class QdeviceControlSocket implements Closeable {
         }
         List<String> words = SettingValueParser.words(SurrogateEscape.decode(line.toByteArray()));
         boolean isShutdown = !words.isEmpty() && words.getFirst().equalsIgnoreCase("shutdown");
-        String answer = isShutdown ? "OK\n" : loop.ask(() -> answer(words));
+        String answer = isShutdown ? "OK\n" : askWitness(words).orElseGet(() -> loop.ask(() -> answer(words)));
         Channels.newOutputStream(tool).write(answer.getBytes(SurrogateEscape.CHARSET));
         if (isShutdown) {
             loop.stop(0);
         }
+    }
+
+    /** Returns nothing if the words are another command. */
+    private Optional<String> askWitness(List<String> words) {
+        if (words.isEmpty() || !words.getFirst().equals(WitnessRecord.COMMAND)) {
+            return Optional.empty();
+        }
+        return WitnessRecord.Request.parse(String.join(" ", words.subList(1, words.size())))
+                .map(request -> {
+                    CompletableFuture<Optional<WitnessRecord>> record = new CompletableFuture<>();
+                    loop.execute(() -> commands.askWitness(request, record::complete));
+                    return "OK\n" + record.join().map(WitnessRecord::text).orElse("unreachable") + '\n';
+                });
     }
 
     private String answer(List<String> words) {

@@ -26,8 +26,8 @@ public final class ReportedProblemCheck extends HealthCheck {
         super("QR-SVC-007", DoctorCheckStage.SERVICE, "A running service reports a problem", """
                 Quorate's daemons publish what keeps them from working in /run/quorate/problems, and withdraw it
                 when it is over. pmxcfs does so when it cannot store changes, when its database was replaced or
-                belongs to another cluster, and when it has been unable to connect to a running corosync for 15
-                seconds.
+                belongs to another cluster, when qnetd cannot write its witness record, and when it has been unable
+                to connect to a running corosync for 15 seconds.
                 """);
     }
 
@@ -42,7 +42,8 @@ public final class ReportedProblemCheck extends HealthCheck {
                                 unit.isActive() && !problem.hasExited() && !HAVE_OWN_CHECKS.contains(unit.name()))
                         .filter(problem ->
                                 !problem.code().equals(ServiceProblem.COROSYNC_UNREACHABLE) || isOverdue(node, problem))
-                        .filter(problem -> !problem.code().equals(ServiceProblem.DISK_STALLED))
+                        .filter(problem -> !List.of(ServiceProblem.DISK_STALLED, ServiceProblem.NEWER_FILES_AWAITED)
+                                .contains(problem.code()))
                         .ifPresent(problem -> report(exam, node, unit.name(), problem));
             }
         }
@@ -58,7 +59,10 @@ public final class ReportedProblemCheck extends HealthCheck {
     }
 
     private static void report(DoctorCheckContext exam, RespondingNode node, String unit, UnitDetails.Problem problem) {
-        boolean stillServes = List.of(ServiceProblem.DATABASE_BEHIND, ServiceProblem.DATABASE_REPLACED)
+        boolean stillServes = List.of(
+                        ServiceProblem.DATABASE_BEHIND,
+                        ServiceProblem.DATABASE_REPLACED,
+                        ServiceProblem.WITNESS_CANNOT_WRITE)
                 .contains(problem.code());
         FindingBuilder finding = exam.report(
                         stillServes ? Severity.WARNING : Severity.FAILURE,
@@ -80,6 +84,8 @@ public final class ReportedProblemCheck extends HealthCheck {
                 "Its next start uses the new file. To keep the current files, save them now with 'quorate fs backup FILE'.";
             case ServiceProblem.FOREIGN_CLUSTER ->
                 "Decide which cluster the node belongs to, and correct corosync.conf or replace the database.";
+            case ServiceProblem.WITNESS_CANNOT_WRITE ->
+                "Check the disk of /var/lib/corosync-qnetd on the qnetd host. Until then, a node that boots alone waits for its peer.";
             case ServiceProblem.STATUS_SERVICE_FAILED -> "Look for a second pmxcfs on that node.";
             default -> "Remove the cause; the service tries again by itself.";
         };

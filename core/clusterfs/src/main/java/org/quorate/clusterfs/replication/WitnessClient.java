@@ -1,0 +1,245 @@
+package org.quorate.clusterfs.replication;
+
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.WitnessRecord;
+import org.quorate.base.WitnessRecord.Request;
+import org.quorate.clusterfs.commit.CommitLog;
+import org.quorate.clusterfs.commit.LastTerm;
+import org.quorate.clusterfs.commit.StaleFilesRule;
+import org.quorate.clusterfs.commit.WitnessRule;
+
+/** Reads and writes qnetd's record for one of two nodes (docs/internals/witness.md). One request is under way at a time. */
+final class WitnessClient {
+    private static final int POLL_TICKS = 10;
+
+    /** After this many failed polls, a cluster whose corosync counts no QDevice is taken to have removed it. */
+    private static final int POLLS_UNTIL_REMOVED = 6;
+
+    /** What the record means for a member that is alone, and is about to send its hello. */
+    enum Verdict {
+        /** The hello must wait for an answer. */
+        PENDING,
+        /** The peer has gone on alone. */
+        OUTDATED,
+        /** The node may write although the stale-files rule would make it wait. */
+        VOUCHED,
+        /** The node may write, but nobody wants to. It begins no term yet, so that its peer can still boot alone. */
+        DORMANT,
+        /** The stale-files rule decides. */
+        SILENT
+    }
+
+    private final ReplicationStateMachine machine;
+    private final WriteQuorum quorum;
+    private final CommitLog log;
+
+    /** The last answer; null if there was none. */
+    private @Nullable WitnessRecord record;
+
+    /** The answer that this member had when it sent its hello. */
+    private @Nullable WitnessRecord recordAtHello;
+
+    /** The last write that was sent. A record that merely has the same term may be another cluster's, and about to be cleared. */
+    private Request written = Request.READ;
+
+    private int exchanges;
+    private boolean isFresh;
+    private boolean isAsking;
+    private boolean mayWrite;
+    private boolean hasPolled;
+    private int ticksToPoll;
+    private int failedPolls;
+    private long offered;
+
+    /** Whether the peer may have taken up this member's offer in a term that this member has not adopted. */
+    private boolean isOfferOpen;
+
+    WitnessClient(ReplicationStateMachine machine, WriteQuorum quorum, CommitLog log) {
+        this.machine = machine;
+        this.quorum = quorum;
+        this.log = log;
+    }
+
+    private boolean isUsed() {
+        return quorum.witness().isPresent() && quorum.layout().isPair();
+    }
+
+    /** Returns whether the peer may rely on this node to tell the witness. */
+    private boolean isBound() {
+        return isUsed() && (log.lastTerm().witness().id() != 0 || isOfferOpen);
+    }
+
+    void exchangeBegins() {
+        exchanges++;
+        isFresh = false;
+    }
+
+    /**
+     * Judges a member that is alone and quorate. Before it may begin a term, the record must show that the peer misses it.
+     *
+     * @param last the record for its hello
+     * @param term the number of the term that it would begin
+     * @param hasWork whether a change or an fsync is waiting
+     */
+    Verdict consult(LastTerm last, long term, boolean hasWork) {
+        long version = log.state().reach();
+        boolean passes = new StaleFilesRule(Map.of(machine.self().nodeId(), last))
+                .awaited(version, false)
+                .isEmpty();
+        // With the peer's vote, the node must go on even if qnetd is down. It tells the witness afterwards.
+        if (!isUsed()
+                || !quorum.layout().hasDevice()
+                || (passes && quorum.layout().ring().size() > 1)) {
+            return Verdict.SILENT;
+        }
+        WitnessRecord known = record;
+        if (!isFresh) {
+            ask(Request.READ, false);
+            return Verdict.PENDING;
+        }
+        if (known == null) {
+            // The QDevice has died or lost qnetd, but its vote still counts. The peer would never hear of this term.
+            return passes && isBound() ? Verdict.PENDING : Verdict.SILENT;
+        }
+        if (WitnessRule.isOutdated(last, known)) {
+            return Verdict.OUTDATED;
+        }
+        boolean isVouched = WitnessRule.vouchesFor(last, version, known);
+        // The QDevice's failover window would end while the node is dormant.
+        if (isVouched && !hasWork && last.members().size() > 1 && last.standing() != LastTerm.Standing.EXEMPT) {
+            return Verdict.DORMANT;
+        }
+        // A survivor goes on although qnetd cannot store the term, or has no record at all.
+        if ((passes || isVouched) && known.revision() != 0 && !write(true, term)) {
+            return Verdict.PENDING;
+        }
+        return !passes && isVouched ? Verdict.VOUCHED : Verdict.SILENT;
+    }
+
+    /** Returns the witness for this member's hello. Only a group of both nodes can change it. */
+    long offerWith(LastTerm last) {
+        if (machine.members().isAlone()) {
+            return last.witness().id();
+        }
+        recordAtHello = record;
+        offered = usable();
+        isOfferOpen |= offered != 0;
+        return offered;
+    }
+
+    private long usable() {
+        if (!isUsed() || (failedPolls >= POLLS_UNTIL_REMOVED && !quorum.layout().hasDevice())) {
+            return 0;
+        }
+        // After a power failure qnetd may boot last, and the next power failure may come before it has.
+        if (record == null || record.id() == WitnessRecord.PARTIAL) {
+            return log.lastTerm().witness().id();
+        }
+        return record.isStored() ? record.id() : 0;
+    }
+
+    /**
+     * Is called when this member has the tree of a term of both nodes. Whatever the peer had told the witness before its hello is
+     * older than that term. A higher number is therefore left from an earlier cluster of the same name, and is cleared.
+     */
+    void sharedTermBegan() {
+        isOfferOpen = false;
+        if (recordAtHello != null && recordAtHello.missedHere() > log.term().number()) {
+            ask(new Request(recordAtHello.revision(), false, 0), false);
+        }
+    }
+
+    /** Returns whether the witness would refuse this node after a power failure, and otherwise asks it to. */
+    boolean holdsBack(int node) {
+        return !isBound()
+                || (write(node != machine.self().nodeId(), log.term().number()) && record != null && record.isStored());
+    }
+
+    /** Returns whether the record shows that a node has missed a term, and otherwise sends that. */
+    private boolean write(boolean isOfPeer, long term) {
+        WitnessRecord known = record;
+        // An outdated node must not hold back its peer, which has the newer files.
+        if (known == null || known.revision() == 0 || WitnessRule.isOutdated(log.lastTerm(), known)) {
+            return false;
+        }
+        boolean isSent =
+                written.term() == term && written.isOfPeer() == isOfPeer && written.revision() != known.revision();
+        if (isSent && term == (isOfPeer ? known.missedByPeer() : known.missedHere())) {
+            return true;
+        }
+        if (mayWrite) {
+            ask(new Request(known.revision(), isOfPeer, term), false);
+        }
+        return false;
+    }
+
+    /** Lets the witness know the term of a member that is alone, if it has not heard of it, or has forgotten it. */
+    void remindOfTerm() {
+        boolean _ = write(true, log.term().number());
+    }
+
+    /**
+     * Returns whether the last poll calls for a new exchange. It does so once for each poll.
+     *
+     * @param isWaiting whether this member is alone and waits for its peer
+     */
+    boolean needsExchange(boolean isDormant, boolean isWaiting) {
+        WitnessRecord known = record;
+        if (!hasPolled) {
+            return false;
+        }
+        hasPolled = false;
+        if (!machine.members().isAlone()) {
+            // A late disk is held back until the next term.
+            return usable() != offered
+                    || (known != null && known.missedHere() >= log.term().number());
+        }
+        boolean isVouched = known != null
+                && WitnessRule.vouchesFor(log.lastTerm(), log.state().reach(), known);
+        return isVouched ? isWaiting : isDormant && known != null;
+    }
+
+    /** Returns why the witness does not end this node's wait, or an empty string if there is none to ask. */
+    String objection() {
+        LastTerm last = log.lastTerm();
+        if (!isUsed() || record == null) {
+            return "";
+        }
+        if (last.witness().sharedTerm() != 0
+                && record.missedHere() >= last.witness().sharedTerm()) {
+            return "qnetd has recorded that it went on without this node";
+        }
+        return record.id() == last.witness().id() && record.isStored()
+                ? "it may have gone on with this node's vote, or this disk has lost files"
+                : "qnetd has no record that both nodes have agreed on, or cannot write it";
+    }
+
+    /** @param isUrgent whether the exchange waits for the witness, which is then asked at each tick */
+    void tick(boolean isUrgent) {
+        if (isUsed() && (--ticksToPoll <= 0 || isUrgent)) {
+            ask(Request.READ, true);
+        }
+    }
+
+    private void ask(Request request, boolean isPoll) {
+        if (isAsking) {
+            return;
+        }
+        isAsking = true;
+        ticksToPoll = POLL_TICKS;
+        boolean isRead = request.equals(Request.READ);
+        written = isRead ? written : request;
+        int exchange = exchanges;
+        quorum.witness().orElseThrow().ask(request, (Optional<WitnessRecord> answer) -> {
+            isAsking = false;
+            record = answer.orElse(null);
+            failedPolls = record == null ? failedPolls + 1 : 0;
+            isFresh = exchange == exchanges;
+            hasPolled |= isPoll;
+            // A write that the QDevice has declined is repeated only after the next tick.
+            mayWrite = isRead || (record != null && record.revision() != request.revision());
+        });
+    }
+}

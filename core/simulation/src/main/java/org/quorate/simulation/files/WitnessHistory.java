@@ -1,0 +1,74 @@
+package org.quorate.simulation.files;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.quorate.simulation.device.QdeviceSimulation;
+
+/** Tracks, from the faults alone, what two nodes can expect of their witness (docs/internals/witness.md#guarantees). */
+final class WitnessHistory {
+    /** After this time without a fault, the QDevices have connected again, and the nodes have polled and agreed. */
+    private static final long AGREED_AFTER_NANOS = 30_000_000_000L;
+
+    private final FileSystemSimulation all;
+    final QdeviceSimulation devices;
+
+    /** The nodes that lack nothing, and that the witness would vouch for. */
+    private final Set<Integer> upToDate = new HashSet<>();
+
+    private long soundSinceNanos;
+    private int diskFaultsWhenAgreed = -1;
+    private int forgottenWrites;
+
+    WitnessHistory(FileSystemSimulation all, QdeviceSimulation devices) {
+        this.all = all;
+        this.devices = devices;
+    }
+
+    void sample() {
+        if (forgottenWrites != devices.forgottenWrites()) {
+            forgottenWrites = devices.forgottenWrites();
+            all.machines().forEach(machine -> machine.history().add(StaleWriteCause.UNWITNESSED_TERM));
+        }
+        List<SimulatedFileSystem> machines = all.machines();
+        if (machines.size() != 2 || machines.stream().anyMatch(SimulatedFileSystem::neverWaits)) {
+            diskFaultsWhenAgreed = -1;
+        } else if (!all.isWhole()
+                || !devices.areWitnessesSound()
+                || machines.stream().anyMatch(this::isInMixedGroup)) {
+            soundSinceNanos = all.nowNanos();
+        } else if (Math.min(all.nowNanos() - soundSinceNanos, all.progress().calmNanos()) >= AGREED_AFTER_NANOS) {
+            diskFaultsWhenAgreed = devices.diskFaults();
+            machines.forEach(machine -> upToDate.add(machine.node().nodeId()));
+        }
+        if (machines.stream()
+                .anyMatch(machine -> machine.disk().mode() != DiskLatency.Mode.SOUND
+                        || machine.store().isFailing())) {
+            upToDate.clear();
+        }
+    }
+
+    private boolean isInMixedGroup(SimulatedFileSystem machine) {
+        return machine.history().causes().contains(StaleWriteCause.MIXED_GROUP);
+    }
+
+    /** Returns whether both nodes have agreed on a witness whose disk has had no fault since. */
+    boolean isTrusted() {
+        return diskFaultsWhenAgreed == devices.diskFaults();
+    }
+
+    /** Records that a node has quorum in a ring. If that ring has both nodes, they may be about to begin another term. */
+    void quorumHeard(int nodeId, List<Integer> ring) {
+        upToDate.removeIf(node -> node != nodeId || ring.size() > 1);
+    }
+
+    /** Records that a process has left the group although its node may go on voting. */
+    void voteLeftBehind() {
+        upToDate.clear();
+    }
+
+    /** Returns whether the witness knows that this node need not wait for its peer. */
+    boolean vouchesFor(int nodeId) {
+        return isTrusted() && upToDate.contains(nodeId);
+    }
+}
