@@ -708,6 +708,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             probes.probe(machine.members().all());
         }
         witness.tick(phase == Phase.WITNESS);
+        followWitness();
         if (phase != Phase.EXCHANGE && phase != Phase.WITNESS) {
             staleFiles.logChange(phase != Phase.READ_ONLY);
         }

@@ -319,7 +319,9 @@ public final class GroupReplicator {
         // A busy member is often unable to send at the moment of a tick, but its tree keeps changing.
         long blockedSince = isReady() ? now : Math.max(lastReady, lastChange);
         long stalled = now - Math.min(blockedSince, calls.oldestSince(now));
-        WaitReason reason = stalled > 0 ? machine.waitReason() : new WaitReason("", List.of());
+        List<Integer> newerFilesOn = isMember() ? machine.policy().newerFilesOn() : List.of();
+        WaitReason reason =
+                stalled > 0 || !newerFilesOn.isEmpty() ? machine.waitReason() : new WaitReason("", List.of());
         return new ReplicationProgress(
                 machine.mode(),
                 stalled,
@@ -327,7 +329,7 @@ public final class GroupReplicator {
                 reason.nodeIds(),
                 reason.waitsForCorosync(),
                 now - Math.max(lastChange, lastConfiguration),
-                isMember() ? machine.policy().newerFilesOn() : List.of());
+                newerFilesOn);
     }
 
     /** Returns this member's synchronization mode. */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.WitnessRecord;
 import org.quorate.base.WitnessRecord.Request;
+import org.quorate.base.log.Level;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.commit.LastTerm;
 import org.quorate.clusterfs.commit.StaleFilesRule;
@@ -13,6 +14,7 @@ import org.quorate.clusterfs.commit.WitnessRule;
 /** Reads and writes qnetd's record for one of two nodes (docs/internals/witness.md). One request is under way at a time. */
 final class WitnessClient {
     private static final int POLL_TICKS = 10;
+    private static final int BYPASS_TICKS = 2;
 
     /** After this many failed polls, a cluster whose corosync counts no QDevice is taken to have removed it. */
     private static final int POLLS_UNTIL_REMOVED = 6;
@@ -45,6 +47,7 @@ final class WitnessClient {
     private Request written = Request.READ;
 
     private int exchanges;
+    private int ticksInExchange;
     private boolean isFresh;
     private boolean isAsking;
     private boolean mayWrite;
@@ -52,6 +55,7 @@ final class WitnessClient {
     private int ticksToPoll;
     private int failedPolls;
     private long offered;
+    private long logged;
 
     /** Whether the peer may have taken up this member's offer in a term that this member has not adopted. */
     private boolean isOfferOpen;
@@ -73,6 +77,7 @@ final class WitnessClient {
 
     void exchangeBegins() {
         exchanges++;
+        ticksInExchange = 0;
         isFresh = false;
     }
 
@@ -88,10 +93,12 @@ final class WitnessClient {
         boolean passes = new StaleFilesRule(Map.of(machine.self().nodeId(), last))
                 .awaited(version, false)
                 .isEmpty();
-        // With the peer's vote, the node must go on even if qnetd is down. It tells the witness afterwards.
-        if (!isUsed()
-                || !quorum.layout().hasDevice()
-                || (passes && quorum.layout().ring().size() > 1)) {
+        // With the peer's vote, the node must go on even if qnetd is down, and tells it afterwards. It still waits for
+        // a
+        // moment, because a peer that shuts down leaves the group just before it leaves the ring.
+        boolean mayBypass =
+                passes && quorum.layout().ring().size() > 1 && (!isBound() || ticksInExchange >= BYPASS_TICKS);
+        if (!isUsed() || !quorum.layout().hasDevice() || mayBypass) {
             return Verdict.SILENT;
         }
         WitnessRecord known = record;
@@ -112,7 +119,7 @@ final class WitnessClient {
             return Verdict.DORMANT;
         }
         // A survivor goes on although qnetd cannot store the term, or has no record at all.
-        if ((passes || isVouched) && known.revision() != 0 && !write(true, term)) {
+        if ((passes || isVouched) && known.revision() != 0 && !write(known, true, term)) {
             return Verdict.PENDING;
         }
         return !passes && isVouched ? Verdict.VOUCHED : Verdict.SILENT;
@@ -146,24 +153,45 @@ final class WitnessClient {
      */
     void sharedTermBegan() {
         isOfferOpen = false;
+        long agreed = log.lastTerm().witness().id();
+        if (agreed != logged) {
+            logged = agreed;
+            machine.log(
+                    Level.NOTICE,
+                    agreed != 0
+                            ? "qnetd is the witness of both nodes, so either can boot alone"
+                            : "the nodes have no witness any more, so one that boots alone waits for the other");
+        }
         if (recordAtHello != null && recordAtHello.missedHere() > log.term().number()) {
             ask(new Request(recordAtHello.revision(), false, 0), false);
         }
     }
 
-    /** Returns whether the witness would refuse this node after a power failure, and otherwise asks it to. */
+    /**
+     * Returns whether the witness would refuse a node after a power failure, because it lacks changes of the current term. If not, it
+     * is asked to.
+     */
     boolean holdsBack(int node) {
-        return !isBound()
-                || (write(node != machine.self().nodeId(), log.term().number()) && record != null && record.isStored());
+        return !isBound() || tell(node != machine.self().nodeId());
+    }
+
+    /** Tells the witness of the term of a member that is alone, if it has not heard of that, or has forgotten it. */
+    void remindOfTerm() {
+        boolean _ = tell(true);
+    }
+
+    /** An outdated node must not hold back its peer, which has the newer files. */
+    private boolean tell(boolean isOfPeer) {
+        WitnessRecord known = record;
+        return known != null
+                && known.revision() != 0
+                && !WitnessRule.isOutdated(log.lastTerm(), known)
+                && write(known, isOfPeer, log.term().number())
+                && known.isStored();
     }
 
     /** Returns whether the record shows that a node has missed a term, and otherwise sends that. */
-    private boolean write(boolean isOfPeer, long term) {
-        WitnessRecord known = record;
-        // An outdated node must not hold back its peer, which has the newer files.
-        if (known == null || known.revision() == 0 || WitnessRule.isOutdated(log.lastTerm(), known)) {
-            return false;
-        }
+    private boolean write(WitnessRecord known, boolean isOfPeer, long term) {
         boolean isSent =
                 written.term() == term && written.isOfPeer() == isOfPeer && written.revision() != known.revision();
         if (isSent && term == (isOfPeer ? known.missedByPeer() : known.missedHere())) {
@@ -173,11 +201,6 @@ final class WitnessClient {
             ask(new Request(known.revision(), isOfPeer, term), false);
         }
         return false;
-    }
-
-    /** Lets the witness know the term of a member that is alone, if it has not heard of it, or has forgotten it. */
-    void remindOfTerm() {
-        boolean _ = write(true, log.term().number());
     }
 
     /**
@@ -218,6 +241,7 @@ final class WitnessClient {
 
     /** @param isUrgent whether the exchange waits for the witness, which is then asked at each tick */
     void tick(boolean isUrgent) {
+        ticksInExchange += isUrgent ? 1 : 0;
         if (isUsed() && (--ticksToPoll <= 0 || isUrgent)) {
             ask(Request.READ, true);
         }

@@ -148,6 +148,26 @@ class CommitLogTest {
                 .startsWith(hello);
     }
 
+    /** The release d05a687e wrote both files. It ignores what follows the fields that it knows. */
+    @Test
+    void theFileAndTheHelloOfVersion2AreReadWithoutAWitness() throws Exception {
+        LastTerm last = new LastTerm(
+                9,
+                Set.of(1, 2),
+                5,
+                new LastTerm.Voters(Map.of(1, 1, 2, 1), 1),
+                Set.of(),
+                4,
+                LastTerm.Standing.CURRENT,
+                LastTerm.Witness.NONE);
+        storage.replace(resource("commit-log-version-2"));
+        CommitHello hello = CommitHello.decode(resource("hello-version-2")).orThrow();
+
+        assertThat(restarted().lastTerm()).isEqualTo(last);
+        assertThat(hello).isEqualTo(new CommitHello(WriteAuthority.MAJORITY, 9, hello.log(), Map.of(), last, 0));
+        assertThat(hello.encode()).startsWith(resource("hello-version-2"));
+    }
+
     private static byte[] resource(String name) throws IOException {
         try (InputStream in = Objects.requireNonNull(CommitLogTest.class.getResourceAsStream(name))) {
             return in.readAllBytes();

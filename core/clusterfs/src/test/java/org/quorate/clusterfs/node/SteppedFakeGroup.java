@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.JoinCounts;
 import org.quorate.base.RingId;
 import org.quorate.clusterfs.commit.CommitLog;
@@ -208,6 +209,9 @@ final class SteppedFakeGroup {
                     SteppedFakeGroup.this::now,
                     log);
             started.connectedBy(PmxcfsGroup.DCDB, this);
+            if (witness != null) {
+                started.witnessedBy(witness.linkOf(id.nodeId()));
+            }
             started.identified(id, daemon);
             return started;
         }
@@ -308,6 +312,10 @@ final class SteppedFakeGroup {
     private final Map<Integer, Long> rejoins = new HashMap<>();
     private long seconds = 1;
     private long rings;
+
+    /** The witness of the processes that start from now on. */
+    @Nullable
+    FakeWitness witness;
 
     /** Creates a quorate group of nodes with one vote each. */
     SteppedFakeGroup(int count) throws StoreException {
@@ -506,7 +514,7 @@ final class SteppedFakeGroup {
     /** Delivers until nothing is left, and returns the number of messages. */
     int deliverAll() {
         int count = 0;
-        while (deliverNext()) {
+        while (deliverNext() || (witness != null && witness.answerNext())) {
             if (++count > 10_000) {
                 throw new AssertionError("the group does not come to rest");
             }

@@ -18,7 +18,7 @@ import org.quorate.qdevice.wire.TlvOptions;
 /** Passes a request of pmxcfs on to each qnetd, and combines their records into one (docs/internals/witness.md). */
 final class WitnessRelay {
     /** For how long a server is awaited whose vote this node does not need. */
-    private static final long SPARE_WAIT_NANOS = 3_000_000_000L;
+    private static final long SPARE_WAIT_NANOS = 1_000_000_000L;
 
     private final QdeviceStateMachine device;
     private final Timer spareWait;

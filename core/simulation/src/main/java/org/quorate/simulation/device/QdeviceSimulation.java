@@ -241,14 +241,12 @@ public final class QdeviceSimulation implements SimulationObserver {
         process.simulatedEventLoop.post(() -> process.qdeviceStateMachine.askWitness(request, answer::complete));
     }
 
-    /** Returns whether each node's QDevice runs, and reaches witnesses that work. */
+    /** Returns whether the QDevice of each running node works, and so does each qnetd. */
     public boolean areWitnessesSound() {
         return servers.stream().allMatch(SimulatedQnetd::isSound)
                 && processes.values().stream()
-                                .filter(process ->
-                                        process.simulatedEventLoop.isAlive() && !process.simulatedEventLoop.isPaused)
-                                .count()
-                        == cluster.nodes().size();
+                        .allMatch(process ->
+                                process.simulatedEventLoop.isAlive() && !process.simulatedEventLoop.isPaused);
     }
 
     /** Returns how often the disk of a qnetd has failed, hung or been replaced. */

@@ -7,7 +7,8 @@ import org.quorate.simulation.InvariantViolation;
 
 /**
  * Checks that a group does not wait for newer files that cannot exist (docs/internals/filesystem-guarantees.md#old-files-accept-no-writes). It never waits
- * if it has all nodes, if a member has been in a quorate group ever since it applied a change, or if it is a majority
+ * if it has all nodes, if a member has been in a quorate group ever since it applied a change (unless the witness
+ * knows better), or if it is a majority
  * that has booted after a calm cluster lost power all at once. Nor does one of two nodes for which the witness vouches.
  */
 final class NoNeedlessWait {
@@ -69,7 +70,10 @@ final class NoNeedlessWait {
         if (process.memberNodes().size() == all.machines().size()) {
             return "all nodes are present";
         }
-        if (process.isCurrent()) {
+        if (process.isCurrent()
+                && all.witness()
+                        .filter(witness -> witness.isOvertaken(process.nodeId()))
+                        .isEmpty()) {
             return "it has neither lost quorum nor left the group since its last change";
         }
         if (all.nowNanos() - vouchedSinceNanos.getOrDefault(process.nodeId(), all.nowNanos()) > POLL_NANOS) {

@@ -272,8 +272,11 @@ final class SingleHistory {
     boolean mayLoseSyncedWrites(TreeRevision winner, TreeRevision synced) {
         TreeRevision common = winner.commonWith(synced);
         Commit last = commits.get(synced);
-        return Stream.of(winner, synced)
-                .map(side -> commits.get(side.firstChangeAfter(common)))
+        // The winner may begin with an unsynced tail, and go on for such a cause only after that.
+        return Stream.concat(
+                        Stream.iterate(winner.firstChangeAfter(common), Objects::nonNull, winner::firstChangeAfter),
+                        Stream.ofNullable(synced.firstChangeAfter(common)))
+                .map(commits::get)
                 .filter(Objects::nonNull)
                 .map(Commit::origin)
                 .anyMatch(origin -> origin.causes().stream().anyMatch(StaleWriteCause::mayLoseSyncedWrites)

@@ -3,6 +3,7 @@ package org.quorate.simulation.files;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.quorate.clusterfs.replication.SyncMode;
 import org.quorate.simulation.device.QdeviceSimulation;
 
 /** Tracks, from the faults alone, what two nodes can expect of their witness (docs/internals/witness.md#guarantees). */
@@ -16,7 +17,11 @@ final class WitnessHistory {
     /** The nodes that lack nothing, and that the witness would vouch for. */
     private final Set<Integer> upToDate = new HashSet<>();
 
+    /** The nodes whose peer has had quorum without them since the two were last together. */
+    private final Set<Integer> overtaken = new HashSet<>();
+
     private long soundSinceNanos;
+    private int diskFaults;
     private int diskFaultsWhenAgreed = -1;
     private int forgottenWrites;
 
@@ -30,15 +35,25 @@ final class WitnessHistory {
             forgottenWrites = devices.forgottenWrites();
             all.machines().forEach(machine -> machine.history().add(StaleWriteCause.UNWITNESSED_TERM));
         }
+        if (!overtaken.isEmpty() && all.isWhole()) {
+            overtaken.clear();
+        }
         List<SimulatedFileSystem> machines = all.machines();
+        if (machines.size() == 2
+                && !devices.areWitnessesSound()
+                && machines.stream().anyMatch(WitnessHistory::awaitsWitness)) {
+            all.disturbed();
+        }
         if (machines.size() != 2 || machines.stream().anyMatch(SimulatedFileSystem::neverWaits)) {
             diskFaultsWhenAgreed = -1;
-        } else if (!all.isWhole()
+        } else if (diskFaults != devices.diskFaults()
+                || !all.isWhole()
                 || !devices.areWitnessesSound()
                 || machines.stream().anyMatch(this::isInMixedGroup)) {
             soundSinceNanos = all.nowNanos();
+            diskFaults = devices.diskFaults();
         } else if (Math.min(all.nowNanos() - soundSinceNanos, all.progress().calmNanos()) >= AGREED_AFTER_NANOS) {
-            diskFaultsWhenAgreed = devices.diskFaults();
+            diskFaultsWhenAgreed = diskFaults;
             machines.forEach(machine -> upToDate.add(machine.node().nodeId()));
         }
         if (machines.stream()
@@ -46,6 +61,11 @@ final class WitnessHistory {
                         || machine.store().isFailing())) {
             upToDate.clear();
         }
+    }
+
+    private static boolean awaitsWitness(SimulatedFileSystem machine) {
+        SimulatedPmxcfsProcess process = machine.process();
+        return process != null && process.members().size() == 1 && process.mode() == SyncMode.START_SYNC;
     }
 
     private boolean isInMixedGroup(SimulatedFileSystem machine) {
@@ -60,6 +80,16 @@ final class WitnessHistory {
     /** Records that a node has quorum in a ring. If that ring has both nodes, they may be about to begin another term. */
     void quorumHeard(int nodeId, List<Integer> ring) {
         upToDate.removeIf(node -> node != nodeId || ring.size() > 1);
+        if (all.machines().size() == 2) {
+            all.machines().stream()
+                    .map(machine -> machine.node().nodeId())
+                    .filter(node -> !ring.contains(node))
+                    .forEach(overtaken::add);
+        }
+    }
+
+    boolean isOvertaken(int nodeId) {
+        return overtaken.contains(nodeId);
     }
 
     /** Records that a process has left the group although its node may go on voting. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +75,19 @@ final class DifferentialTest {
 
         assertThat(HaScripts.compare(script).exception()).isEmpty();
         assertThat(HaScripts.run(script).hazards().seen()).isEmpty();
+    }
+
+    /** Only the usual wait of a cold start remains. Without a witness, no guest would start. */
+    @Test
+    void oneOfTwoNodesThatBootsAloneHasNoExcuseForWaitingForItsPeer() throws IOException {
+        String script = Files.readString(Path.of("src/test/resources/ha-schedules/blackout-one-returns.scn"));
+
+        assertThat(HaScripts.run(script).hazards().seen()).containsExactly(UnsafeSchedule.COLD_START);
+        assertThat(HaScripts.compare(script).exception()).isNotEqualTo(Optional.of(UnsafeSchedule.MOVED_DEVICE_VOTE));
+        assertThat(HaScripts.run(script + "at 0s qnetd 1 disk unused\n")
+                        .hazards()
+                        .seen())
+                .contains(UnsafeSchedule.MOVED_DEVICE_VOTE);
     }
 
     @Test

@@ -243,11 +243,7 @@ final class TermModel {
                     });
         }
         if (witness.isOutdated(group)) {
-            if (witness.passesAlone(group) && hasPeersVote) {
-                addTerms(group, "", _ -> {});
-            } else {
-                repair("qnetd refuses %s", group, next -> next.witness().refuse(group));
-            }
+            repair("qnetd refuses %s", group, next -> next.witness().refuse(group));
             return witness.passesAlone(group);
         }
         if (awaited(world, group) != 0) {

@@ -189,6 +189,11 @@ public final class AlertNode {
         return Optional.of(statusFor(request));
     }
 
+    /** Has the cluster examined in this round, if this node is the one that examines. */
+    public void examineSoon() {
+        isExaminationUrgent = true;
+    }
+
     /** @param result {@code null} if the doctor has failed */
     public void onExamined(@Nullable Examination result) {
         hasDoctorFailed = result == null || isExaminationOverdue();

@@ -21,6 +21,9 @@ final class FindingTracker {
     /** A finding that flaps at about the rate of the examinations is missed by several in a row. */
     private static final long REMEMBER_MS = 600_000;
 
+    /** Writes that wait for newer files. pmxcfs has decided that, and only an absent node or an operator can end it. */
+    private static final String NEEDS_NO_CONFIRMATION = "QR-FS-012";
+
     private final String node;
     private final AlertLedger ledger;
     private final BiConsumer<String, Alert> queue;
@@ -91,7 +94,8 @@ final class FindingTracker {
         String severity = finding.isFailure() ? Alert.FAILURE : Alert.WARNING;
         // The first of a group is confirmed by any variant, so that no change of wording can keep it from being raised.
         String candidate = key.group() + ' ' + severity + (variants == 0 ? "" : key.variant());
-        if (nowMs - firstSeenMs.computeIfAbsent(candidate, _ -> nowMs) < RAISE_AFTER_MS) {
+        if (nowMs - firstSeenMs.computeIfAbsent(candidate, _ -> nowMs) < RAISE_AFTER_MS
+                && !key.code().equals(NEEDS_NO_CONFIRMATION)) {
             isUndecided = true;
             return;
         }

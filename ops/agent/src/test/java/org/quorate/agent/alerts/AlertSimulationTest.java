@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,17 @@ class AlertSimulationTest {
         assertThat(sent).map(Alert::severity).containsExactly("warning", "failure", "note");
         assertThat(sent.getLast().clears())
                 .containsExactlyInAnyOrder(sent.get(0).id(), sent.get(1).id());
+    }
+
+    @Test
+    void aWaitForNewerFilesIsSentAfterOneExamination() {
+        cluster.run(70);
+        cluster.find("QR-FS-012", true, "writes wait");
+        cluster.find("OTHER", true, "other");
+        Objects.requireNonNull(first.node).examineSoon();
+        cluster.run(15);
+
+        assertThat(cluster.received(MAIL)).map(Alert::code).containsExactly("QR-FS-012");
     }
 
     @Test

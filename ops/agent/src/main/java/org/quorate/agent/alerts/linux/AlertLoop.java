@@ -30,6 +30,8 @@ import org.quorate.diagnosis.probe.Patience;
 import org.quorate.diagnosis.transport.ClusterFactsCollector;
 import org.quorate.ha.store.Members;
 import org.quorate.host.HaAutostart;
+import org.quorate.host.ServiceProblem;
+import org.quorate.host.ServiceProblemFile;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -64,6 +66,7 @@ final class AlertLoop implements AlertNode.Environment {
     private volatile AlertFormat format;
     private final Map<String, Future<?>> diskWork = new HashMap<>();
     private boolean isRestored;
+    private Optional<String> pmxcfsProblem = Optional.empty();
 
     /** @param members returns the last known content of {@code /etc/pve/.members} */
     AlertLoop(
@@ -176,7 +179,13 @@ final class AlertLoop implements AlertNode.Environment {
         });
         // A wrong address in the node list can lead back to this node.
         answers.values().removeIf(answer -> answer.node().equals(name));
+        Optional<String> former = pmxcfsProblem;
+        pmxcfsProblem = ServiceProblemFile.read(ServiceProblemFile.DIRECTORY, "pve-cluster")
+                .map(ServiceProblem::code);
         synchronized (this) {
+            if (pmxcfsProblem.isPresent() && !pmxcfsProblem.equals(former)) {
+                node.examineSoon();
+            }
             node.endRound(answers, events);
         }
     }

@@ -36,11 +36,12 @@ public final class NewerFilesAwaitedCheck extends HealthCheck {
         }
     }
 
+    private static Optional<ReplicationFacts> replicationOf(RespondingNode node) {
+        return Optional.ofNullable(node.facts().tree()).map(PmxcfsFacts::replication);
+    }
+
     private static List<Long> awaitedBy(RespondingNode node) {
-        return Optional.ofNullable(node.facts().tree())
-                .map(PmxcfsFacts::replication)
-                .map(ReplicationFacts::newerFilesOn)
-                .orElse(List.of());
+        return replicationOf(node).map(ReplicationFacts::newerFilesOn).orElse(List.of());
     }
 
     /** The override can lose changes, so it is never the command that is offered for pasting. */
@@ -51,7 +52,8 @@ public final class NewerFilesAwaitedCheck extends HealthCheck {
                 Severity.FAILURE, node.id(), "writes to /etc/pve wait for " + names + ", which may have newer files");
         exam.nodes().stream()
                 .filter(each -> awaitedBy(each).equals(awaited))
-                .forEach(each -> finding.because("pmxcfs on " + each.name() + " may have missed changes")
+                .forEach(each -> finding.because("pmxcfs on " + each.name() + " reports: "
+                                + replicationOf(each).orElseThrow().reason())
                         .explains(Part.REPLICATION.of(each.id())));
         finding.suggestFix("Start pve-cluster and corosync on " + names
                 + ". Only if that is impossible, run 'quorate fs accept-stale' on " + node.name()

@@ -1,0 +1,114 @@
+package org.quorate.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.simulation.FailingSeedSearch.RunKind;
+import org.quorate.simulation.files.FileSystemSimulation;
+import org.quorate.simulation.scenario.RandomWitnessScenario;
+import org.quorate.simulation.scenario.ScenarioParser;
+import org.quorate.simulation.scenario.ScenarioRun;
+import org.quorate.simulation.scenario.ScenarioSyntaxException;
+
+/** Tests two nodes with file systems, their QDevices and one or two witnesses. */
+class WitnessSimulationTest {
+    private static final String TWO_NODES = """
+            nodes 2
+            quorum device.model: net
+            quorum device.votes: 1
+            quorum device.net.host: first
+            quorum device.net.algorithm: ffsplit
+            traffic none
+            files 1
+            """;
+
+    private static final String MOVED_VOTE = """
+            at 60s pause 1
+            at 120s kill 2
+            at 125s resume 1
+            at 220s start 2
+            duration 280s
+            """;
+
+    private static final String BLACKOUT = """
+            at 60s kill 1
+            at 60s kill 2
+            at 60s qnetd 1 lost
+            at 70s qnetd 1 started
+            at 70s start 2
+            duration 120s
+            """;
+
+    private static FileSystemSimulation run(String script) throws ScenarioSyntaxException {
+        ScenarioRun run = new ScenarioRun(ScenarioParser.parse(TWO_NODES + script));
+        long _ = run.run();
+        return Objects.requireNonNull(run.files());
+    }
+
+    private static boolean hasWrittenAfter(FileSystemSimulation files, long seconds) {
+        return files.acknowledgements().getLast().atNanos() > seconds * 1_000_000_000L;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "quorum device.net.second_host: second\nat 50s qnetd 2 lost\n",
+                "at 55s qnetd 1 disk failing\n"
+            })
+    void aMovedVoteReplacesNothing(String variant) throws ScenarioSyntaxException {
+        FileSystemSimulation files = run(variant + MOVED_VOTE);
+
+        assertThat(files.hasWaitedForNewerFiles()).isTrue();
+        assertThat(files.conflictCopies()).isZero();
+    }
+
+    @Test
+    void withCorosyncsQnetdItDoes() throws ScenarioSyntaxException {
+        assertThat(run("at 0s qnetd 1 disk unused\n" + MOVED_VOTE).conflictCopies())
+                .isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "quorum device.net.second_host: second\n", "at 20s qnetd 1 disk lost\n"})
+    void afterABlackoutALoneNodeWrites(String variant) throws ScenarioSyntaxException {
+        assertThat(hasWrittenAfter(run(variant + BLACKOUT), 100)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"at 0s qnetd 1 disk unused\n", "at 59s qnetd 1 disk lost\n", "at 59s qnetd 1 disk failing\n"})
+    void withoutARecordItWaits(String variant) throws ScenarioSyntaxException {
+        assertThat(hasWrittenAfter(run(variant + BLACKOUT), 61)).isFalse();
+    }
+
+    @Test
+    void theGuaranteesHoldUnderRandomFaults() throws InterruptedException {
+        FailingSeedSearch.assertNewSeedsPass(30, RunKind.WITNESS);
+    }
+
+    @Test
+    @Tag("soak")
+    void theyHoldInManyRuns() throws InterruptedException {
+        FailingSeedSearch.assertNewSeedsPass(1500, RunKind.WITNESS);
+    }
+
+    /** Node 2 leaves the group just before the ring, and node 1 loses qnetd in between. */
+    @Test
+    void aNodeDoesNotGoOnUnrecordedWithTheVoteOfAPeerThatShutsDown() throws InterruptedException {
+        assertThat(FailingSeedSearch.ofSeeds(79_000_160, 1, RunKind.WITNESS, 1).failures())
+                .isEmpty();
+    }
+
+    @Test
+    void aScriptReadsBack() throws ScenarioSyntaxException {
+        for (long seed = 0; seed < 50; seed++) {
+            assertThat(ScenarioParser.parse(RandomWitnessScenario.of(seed).text()))
+                    .isEqualTo(RandomWitnessScenario.of(seed));
+        }
+    }
+}
