@@ -307,7 +307,11 @@ final class PmxcfsServices implements AutoCloseable {
                 new StoreTickingTreeWriter(writing, upkeep, WallClock.SYSTEM),
                 WallClock.SYSTEM,
                 failure::set);
-        writing.witnessedBy(new QdeviceWitnessLink(StandardPaths.QDEVICE_SOCKET, thread::takeTurnOrWait, log));
+        writing.witnessedBy(new QdeviceWitnessLink(
+                StandardPaths.QDEVICE_SOCKET,
+                thread::takeTurnOrWait,
+                () -> WallClock.SYSTEM.now().elapsed(),
+                log));
         ConnectOptions connecting = ConnectOptions.DEFAULT
                 .withPid(pid)
                 .withReconnect(ReconnectPolicy.NEVER)

@@ -203,11 +203,13 @@ public final class ServiceProblemFile {
         }
     }
 
-    /** A disk can cause any other problem, whereas failing alerts and a failing witness cause none. */
+    /** A disk can cause any other problem, whereas failing alerts, a failing witness and waiting writes cause none. */
     private static int rank(ServiceProblem problem) {
         return switch (problem.code()) {
             case ServiceProblem.CANNOT_WRITE, ServiceProblem.DISK_STALLED -> -1;
-            case ServiceProblem.ALERTS_FAILING, ServiceProblem.WITNESS_CANNOT_WRITE -> 1;
+            case ServiceProblem.ALERTS_FAILING,
+                    ServiceProblem.WITNESS_CANNOT_WRITE,
+                    ServiceProblem.NEWER_FILES_AWAITED -> 1;
             default -> 0;
         };
     }

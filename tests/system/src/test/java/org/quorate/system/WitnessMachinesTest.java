@@ -113,7 +113,7 @@ class WitnessMachinesTest extends HaLeaseTestBase {
         nodes().forEach(node -> node.output(
                 "printf '#!/bin/sh\\ncat >>/srv/shared/alerts' >/usr/local/bin/page; chmod +x /usr/local/bin/page"));
         one.output("quorate alerts add page --command /usr/local/bin/page");
-        assertThat(one.output("pvecm qdevice status")).containsPattern("Witness:\\s+Yes");
+        assertThat(one.output("pvecm qdevice status")).containsPattern("Witness record:\\s+Stored");
         one.output(
                 "systemctl kill -s STOP --kill-whom=main corosync; systemctl kill -s STOP --kill-whom=main corosync-qdevice");
         two.await("corosync-quorumtool -s | grep 'Nodes: *1' && timeout 5 touch /etc/pve/newest");

@@ -100,6 +100,8 @@ public final class CommitLog {
     /** Forgets the tree's past, because another program has changed or replaced the database. Nothing is written yet. */
     public void forgetLineage() {
         lineage = TreeLineage.UNKNOWN;
+        // If the witness vouched for an older copy of the database, that copy would replace the peer's newer files.
+        lastTerm = lastTerm.with(new LastTerm.Witness(0, lastTerm.witness().sharedTerm()));
         isFileCurrent = false;
     }
 

@@ -26,8 +26,10 @@ public final class WitnessRule {
     public static boolean vouchesFor(LastTerm last, long version, WitnessRecord record) {
         // A qnetd that has lost its disk has another ID. Its empty record does not mean that nobody has written.
         boolean isTrusted = record.id() != 0 && record.id() == last.witness().id() && record.isStored();
-        // With A's vote, B has quorum without qnetd, and may not have reached it.
-        boolean hasLeftVote = last.standing() == LastTerm.Standing.LEFT_VOTE_BEHIND;
+        // With A's vote, B has quorum without qnetd, and may not have reached it. If B was not in the ring then, it
+        // had to ask qnetd before it could write.
+        boolean hasLeftVote = last.standing() == LastTerm.Standing.LEFT_VOTE_BEHIND
+                && last.members().stream().allMatch(last.voters()::includes);
         // If the two terms are equal, A's disk was late, and B has answered an fsync without it.
         boolean hasAll =
                 record.missedHere() < last.witness().sharedTerm() && Long.compareUnsigned(version, last.version()) >= 0;

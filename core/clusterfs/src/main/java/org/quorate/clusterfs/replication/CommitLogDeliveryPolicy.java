@@ -42,6 +42,12 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     /** After this many ticks, a member continues an exchange although its disk has not confirmed the promise. */
     private static final int PROMISE_TICKS = 2;
 
+    /**
+     * A member that has been alone for this long begins a term even without work. Its peer has then failed rather than shut down
+     * with it, and as the last node running it can boot without the witness.
+     */
+    private static final int LONGEST_DORMANT_TICKS = 600;
+
     private enum Phase {
         /** This member is in an exchange, or out of the group. */
         EXCHANGE,
@@ -95,6 +101,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     /** Whether this member has passed up a term for lack of work. See {@link WitnessClient.Verdict#DORMANT}. */
     private boolean isDormant;
+
+    private int dormantTicks;
 
     /** Whether this member has promised the term of the current round. */
     private boolean isPromised;
@@ -248,7 +256,10 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     }
 
     private boolean hasWork() {
-        return machine.hasCallers() || fsync.hasCallers() || log.end() > log.applied();
+        return machine.hasCallers()
+                || fsync.hasCallers()
+                || log.end() > log.applied()
+                || dormantTicks >= LONGEST_DORMANT_TICKS;
     }
 
     // ---- the exchange
@@ -266,6 +277,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     @Override
     public void membersChanged() {
         isUnmixed = false;
+        dormantTicks = 0;
         beginRound(List.of(), 0);
     }
 
@@ -707,6 +719,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             // The exchange after an eviction needs every member, so a second sick one must be found at the same time.
             probes.probe(machine.members().all());
         }
+        dormantTicks += isDormant() ? 1 : 0;
+        wake();
         witness.tick(phase == Phase.WITNESS);
         followWitness();
         if (phase != Phase.EXCHANGE && phase != Phase.WITNESS) {

@@ -80,6 +80,11 @@ final class LastTermTracker {
         // the record named that version, this member would later wait for a tree that it does not need.
         long version =
                 isCurrentInMajority() ? Math.min(round.reach(), log.state().reach()) : round.reach();
+        if (round.authority() == WriteAuthority.FORCED) {
+            // The operator has given up the absent nodes, so the witness must not stop this one when the QDevice votes
+            // again.
+            note(new TermEvent.Overridden());
+        }
         note(
                 round.tracksTerms()
                         ? new TermEvent.Promised(

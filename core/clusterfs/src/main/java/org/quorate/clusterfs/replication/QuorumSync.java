@@ -286,8 +286,10 @@ final class QuorumSync {
         if (!isOpen) {
             return machine.waitReason().text();
         }
-        return "the changes have not reached the disk of %s; check the disk and pmxcfs there"
-                .formatted(isLocal ? "this node" : WaitReason.nodes(awaitedNodes(caller)));
+        return "the changes have not reached the disk of %s; check the disk and pmxcfs there%s"
+                .formatted(
+                        isLocal ? "this node" : WaitReason.nodes(awaitedNodes(caller)),
+                        witness.isBound() ? ", and qnetd and its disk" : "");
     }
 
     void answerAll(Errno reason) {

@@ -16,9 +16,6 @@ final class WitnessClient {
     private static final int POLL_TICKS = 10;
     private static final int BYPASS_TICKS = 2;
 
-    /** After this many failed polls, a cluster whose corosync counts no QDevice is taken to have removed it. */
-    private static final int POLLS_UNTIL_REMOVED = 6;
-
     /** What the record means for a member that is alone, and is about to send its hello. */
     enum Verdict {
         /** The hello must wait for an answer. */
@@ -53,7 +50,6 @@ final class WitnessClient {
     private boolean mayWrite;
     private boolean hasPolled;
     private int ticksToPoll;
-    private int failedPolls;
     private long offered;
     private long logged;
 
@@ -71,7 +67,7 @@ final class WitnessClient {
     }
 
     /** Returns whether the peer may rely on this node to tell the witness. */
-    private boolean isBound() {
+    boolean isBound() {
         return isUsed() && (log.lastTerm().witness().id() != 0 || isOfferOpen);
     }
 
@@ -137,7 +133,7 @@ final class WitnessClient {
     }
 
     private long usable() {
-        if (!isUsed() || (failedPolls >= POLLS_UNTIL_REMOVED && !quorum.layout().hasDevice())) {
+        if (!isUsed()) {
             return 0;
         }
         // After a power failure qnetd may boot last, and the next power failure may come before it has.
@@ -259,7 +255,6 @@ final class WitnessClient {
         quorum.witness().orElseThrow().ask(request, (Optional<WitnessRecord> answer) -> {
             isAsking = false;
             record = answer.orElse(null);
-            failedPolls = record == null ? failedPolls + 1 : 0;
             isFresh = exchange == exchanges;
             hasPolled |= isPoll;
             // A write that the QDevice has declined is repeated only after the next tick.

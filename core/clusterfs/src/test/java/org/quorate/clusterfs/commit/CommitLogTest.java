@@ -168,6 +168,16 @@ class CommitLogTest {
         assertThat(hello.encode()).startsWith(resource("hello-version-2"));
     }
 
+    @Test
+    void noWitnessVouchesForADatabaseThatAnotherProgramHasReplaced() throws Exception {
+        log.setLastTerm(LastTerm.NONE.with(new LastTerm.Witness(6, 8)));
+        assertThat(restarted().lastTerm().witness()).isEqualTo(new LastTerm.Witness(6, 8));
+
+        log.forgetLineage();
+
+        assertThat(log.lastTerm().witness()).isEqualTo(new LastTerm.Witness(0, 8));
+    }
+
     private static byte[] resource(String name) throws IOException {
         try (InputStream in = Objects.requireNonNull(CommitLogTest.class.getResourceAsStream(name))) {
             return in.readAllBytes();

@@ -89,6 +89,40 @@ class WitnessTest extends SteppedGroupTestBase {
     }
 
     @Test
+    void aDormantNodeWritesAfterARestartOfPmxcfs() throws Exception {
+        a.restart();
+        formWithDevice(b);
+        shutDown(b);
+
+        formWithDevice(b);
+        assertWrites(b, "restarted");
+    }
+
+    @Test
+    void afterTenMinutesADormantNodeIsTheLastOneRunning() throws Exception {
+        a.restart();
+        formWithDevice(b);
+        group.pass(600);
+        b.restart();
+        witness.loseDisk();
+
+        formWithDevice(b);
+        assertWrites(b, "last");
+    }
+
+    @Test
+    void aNodeWithLoweredVotesGoesOnWhenTheQdeviceVotesAgain() throws Exception {
+        formWithDevice(b);
+        assertWrites(b, "given-up");
+        blackout();
+        group.formForced(a);
+        assertWrites(a, "forced");
+
+        formWithDevice(a);
+        assertWrites(a, "voted");
+    }
+
+    @Test
     void anFsyncWakesADormantNode() {
         formWithDevice(b);
 

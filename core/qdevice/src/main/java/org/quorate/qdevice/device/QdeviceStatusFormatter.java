@@ -108,7 +108,7 @@ public final class QdeviceStatusFormatter {
                 "Vote counts in:\t\t" + link.voteLease.handoverLeftMillis() + "ms");
         WitnessRecord record = qdeviceStateMachine.witness.recordOf(link);
         if (record != null && record.id() != 0) {
-            lines.add("Witness:\t\t" + (record.isStored() ? "Yes" : "Cannot write"));
+            lines.add("Witness record:\t\t" + (record.isStored() ? "Stored" : "Cannot write"));
         }
         HeuristicsScheduler runs = qdeviceStateMachine.heuristics;
         lines.addIf(

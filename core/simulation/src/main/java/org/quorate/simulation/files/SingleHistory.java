@@ -272,9 +272,15 @@ final class SingleHistory {
     boolean mayLoseSyncedWrites(TreeRevision winner, TreeRevision synced) {
         TreeRevision common = winner.commonWith(synced);
         Commit last = commits.get(synced);
-        // The winner may begin with an unsynced tail, and go on for such a cause only after that.
+        // If one of two nodes has booted alone, the other may begin with an unsynced tail, and have such a cause only
+        // after it.
         return Stream.concat(
-                        Stream.iterate(winner.firstChangeAfter(common), Objects::nonNull, winner::firstChangeAfter),
+                        Stream.iterate(winner.firstChangeAfter(common), Objects::nonNull, winner::firstChangeAfter)
+                                .limit(
+                                        all.witness().isPresent()
+                                                        && all.machines().size() == 2
+                                                ? Long.MAX_VALUE
+                                                : 1),
                         Stream.ofNullable(synced.firstChangeAfter(common)))
                 .map(commits::get)
                 .filter(Objects::nonNull)
