@@ -64,7 +64,7 @@ public final class IpcClient implements AutoCloseable {
         UnixAddress address = socketDirectory == null
                 ? UnixAddress.ofPaddedAbstract(service)
                 : UnixAddress.ofPath(socketDirectory + '/' + service);
-        UnixSocket setup = UnixSocket.connect(address, UnixSocket.Type.STREAM);
+        UnixSocket setup = UnixSocket.connect(address);
         boolean done = false;
         try {
             setup.passCredentials(true);

@@ -107,7 +107,7 @@ public final class IpcServer implements AutoCloseable {
         }
         UnixAddress address =
                 path == null ? UnixAddress.ofPaddedAbstract(settings.service()) : UnixAddress.ofPath(path);
-        UnixListener listener = UnixListener.listen(address, UnixSocket.Type.STREAM, BACKLOG, true);
+        UnixListener listener = UnixListener.listen(address, BACKLOG, true);
         boolean done = false;
         try {
             if (path != null) {

@@ -181,7 +181,7 @@ class HostileClientTest {
         List<UnixSocket> sockets = new ArrayList<>();
         UnixAddress address = UnixAddress.ofPaddedAbstract(settings().service());
         for (int i = 0; i < 600; i++) {
-            UnixSocket socket = UnixSocket.connect(address, UnixSocket.Type.STREAM);
+            UnixSocket socket = UnixSocket.connect(address);
             sockets.add(socket);
             byte[] garbage = EchoService.message(i, 24, i);
             int sent = i % 3 == 0 ? 0 : i % 3 == 1 ? 24 : 1;

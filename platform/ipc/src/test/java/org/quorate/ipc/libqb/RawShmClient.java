@@ -27,7 +27,7 @@ final class RawShmClient implements AutoCloseable {
     private final Arena arena = Arena.ofShared();
 
     RawShmClient(String service, int bufferBytes) throws PosixException {
-        setup = UnixSocket.connect(UnixAddress.ofPaddedAbstract(service), UnixSocket.Type.STREAM);
+        setup = UnixSocket.connect(UnixAddress.ofPaddedAbstract(service));
         byte[] request = new IpcSetupRequest(bufferBytes).encode();
         assertThat(setup.write(request, 0, request.length)).isEqualTo(request.length);
         assertThat(Poll.await(setup.fd(), Epoll.IN, 10_000)).isEqualTo(Epoll.IN);

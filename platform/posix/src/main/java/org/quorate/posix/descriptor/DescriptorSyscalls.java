@@ -8,6 +8,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 import org.quorate.posix.libc.NativeSocketLayouts;
@@ -37,27 +38,13 @@ public final class DescriptorSyscalls {
 
     /** Creates a close-on-exec socket. */
     public static int socket(int family, int type, int protocol) throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        int fd;
-        try {
-            fd = (int) SOCKET.invokeExact(state.segment(), family, type | NativeSocketLayouts.SOCK_CLOEXEC, protocol);
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
-        if (fd < 0) {
-            throw new PosixException("socket", state.errno());
-        }
-        return fd;
+        int closingType = type | NativeSocketLayouts.SOCK_CLOEXEC;
+        return Syscall.check("socket", (state, _) -> (int) SOCKET.invokeExact(state, family, closingType, protocol));
     }
 
     /** Binds a socket. Returns 0 or the error number. */
     public static int bind(int fd, MemorySegment address, int length) {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        try {
-            return (int) BIND.invokeExact(state.segment(), fd, address, length) == 0 ? 0 : state.errno();
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        return Syscall.errno((state, _) -> (int) BIND.invokeExact(state, fd, address, length));
     }
 
     /** Sets an integer option. Returns 0 or the error number. */
@@ -69,15 +56,8 @@ public final class DescriptorSyscalls {
 
     /** Sets an option of any size; returns 0 or the error number. */
     public static int trySetOption(int fd, int level, int option, MemorySegment value) {
-        ErrnoCapture state = ErrnoCapture.ofThread();
         int length = (int) value.byteSize();
-        try {
-            return (int) SETSOCKOPT.invokeExact(state.segment(), fd, level, option, value, length) == 0
-                    ? 0
-                    : state.errno();
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        return Syscall.errno((state, _) -> (int) SETSOCKOPT.invokeExact(state, fd, level, option, value, length));
     }
 
     public static void setOption(int fd, int level, int option, int value, String name) throws PosixException {
@@ -90,17 +70,10 @@ public final class DescriptorSyscalls {
     /** Reads an option of any size into {@code value}. */
     public static void getOption(int fd, int level, int option, MemorySegment value, String name)
             throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        int result;
-        try (Arena arena = Arena.ofConfined()) {
+        Syscall.check("getsockopt " + name, (state, arena) -> {
             MemorySegment length = arena.allocateFrom(JAVA_INT, (int) value.byteSize());
-            result = (int) GETSOCKOPT.invokeExact(state.segment(), fd, level, option, value, length);
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
-        if (result != 0) {
-            throw new PosixException("getsockopt " + name, state.errno());
-        }
+            return (int) GETSOCKOPT.invokeExact(state, fd, level, option, value, length);
+        });
     }
 
     public static int getIntOption(int fd, int level, int option, String name) throws PosixException {

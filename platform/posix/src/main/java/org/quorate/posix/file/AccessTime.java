@@ -4,7 +4,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 
 import java.lang.invoke.MethodHandle;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.libc.ErrnoCapture;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.libc.Libc;
 
 /** A read from the page cache updates the file's access time once a day, and can then wait for the journal. */
@@ -22,18 +22,9 @@ public final class AccessTime {
      * @throws PosixException unless the process owns the file or has CAP_FOWNER
      */
     public static void disable(int descriptor) throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        int result;
-        try {
-            int flags = (int) FCNTL.invokeExact(state.segment(), descriptor, F_GETFL, 0);
-            result = flags < 0
-                    ? flags
-                    : (int) FCNTL.invokeExact(state.segment(), descriptor, F_SETFL, flags | O_NOATIME);
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
-        if (result != 0) {
-            throw new PosixException("fcntl O_NOATIME", state.errno());
-        }
+        Syscall.check("fcntl O_NOATIME", (state, _) -> {
+            int flags = (int) FCNTL.invokeExact(state, descriptor, F_GETFL, 0);
+            return flags < 0 ? flags : (int) FCNTL.invokeExact(state, descriptor, F_SETFL, flags | O_NOATIME);
+        });
     }
 }

@@ -3,12 +3,12 @@ package org.quorate.posix.file;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
-import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.descriptor.DescriptorSyscalls;
-import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /**
@@ -34,31 +34,18 @@ public final class ExclusiveFileLock implements AutoCloseable {
      * @throws PosixException if the file cannot be opened
      */
     public static ExclusiveFileLock open(Path file) throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        try (Arena arena = Arena.ofConfined()) {
-            int fd = (int) OPEN.invokeExact(
-                    state.segment(), arena.allocateFrom(file.toString()), O_RDWR_CREAT_APPEND_CLOEXEC, MODE);
-            if (fd < 0) {
-                throw new PosixException("open " + file, state.errno());
-            }
-            return new ExclusiveFileLock(fd);
-        } catch (PosixException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        int fd = Syscall.check("open " + file, (state, arena) -> {
+            MemorySegment path = arena.allocateFrom(file.toString());
+            return (int) OPEN.invokeExact(state, path, O_RDWR_CREAT_APPEND_CLOEXEC, MODE);
+        });
+        return new ExclusiveFileLock(fd);
     }
 
     /**
      * Takes the lock without waiting. Returns 0 or the error number, which is EAGAIN if another process holds the lock.
      */
     public int tryLock() {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        try {
-            return (int) FLOCK.invokeExact(state.segment(), fd, LOCK_EX_NB) == 0 ? 0 : state.errno();
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        return Syscall.errno((state, _) -> (int) FLOCK.invokeExact(state, fd, LOCK_EX_NB));
     }
 
     /** Releases the lock and leaves the file in place. */

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.descriptor.DescriptorSyscalls;
 import org.quorate.posix.event.Epoll;
 import org.quorate.posix.event.EventFd;
@@ -59,24 +60,15 @@ public final class FileOpenInterceptor implements AutoCloseable {
      * @throws PosixException with EPERM without the capability, or with EINVAL or ENOSYS if the kernel lacks support
      */
     public static FileOpenInterceptor before(Path file) throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        try (Arena arena = Arena.ofConfined()) {
-            int fd = (int) INIT.invokeExact(state.segment(), CLASS_CONTENT_CLOEXEC_NONBLOCK, O_RDONLY_CLOEXEC);
-            if (fd < 0) {
-                throw new PosixException("fanotify_init", state.errno());
-            }
-            MemorySegment path = arena.allocateFrom(file.toString());
-            if ((int) MARK.invokeExact(state.segment(), fd, MARK_ADD, OPEN_PERM, AT_FDCWD, path) != 0) {
-                int errno = state.errno();
-                DescriptorSyscalls.close(fd);
-                throw new PosixException("fanotify_mark " + file, errno);
-            }
-            return new FileOpenInterceptor(fd, new EventFd());
-        } catch (PosixException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
+        int fd = Syscall.check("fanotify_init", (state, _) ->
+                (int) INIT.invokeExact(state, CLASS_CONTENT_CLOEXEC_NONBLOCK, O_RDONLY_CLOEXEC));
+        int errno = Syscall.errno((state, arena) ->
+                (int) MARK.invokeExact(state, fd, MARK_ADD, OPEN_PERM, AT_FDCWD, arena.allocateFrom(file.toString())));
+        if (errno != 0) {
+            DescriptorSyscalls.close(fd);
+            throw new PosixException("fanotify_mark " + file, errno);
         }
+        return new FileOpenInterceptor(fd, new EventFd());
     }
 
     /** A process that is blocked in opening the file. */

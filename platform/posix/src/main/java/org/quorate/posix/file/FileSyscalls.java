@@ -8,6 +8,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
@@ -33,17 +34,11 @@ public final class FileSyscalls {
 
     /** Counts the inodes of the file system that holds a path. */
     public static Inodes inodes(String path) throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment result = arena.allocate(STATVFS_BYTES, Long.BYTES);
-            if ((int) STATVFS.invokeExact(state.segment(), arena.allocateFrom(path), result) != 0) {
-                throw new PosixException("statvfs " + path, state.errno());
-            }
+            Syscall.check("statvfs " + path, (state, _) ->
+                    (int) STATVFS.invokeExact(state, arena.allocateFrom(path), result));
             return new Inodes(result.get(JAVA_LONG, FREE_FILES), result.get(JAVA_LONG, FILES));
-        } catch (PosixException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
         }
     }
 
@@ -71,42 +66,21 @@ public final class FileSyscalls {
 
     /** Calls chmod(2). Returns 0 or the error number. */
     public static int changeMode(String path, int mode) {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        try (Arena arena = Arena.ofConfined()) {
-            return (int) CHMOD.invokeExact(state.segment(), arena.allocateFrom(path), mode) == 0 ? 0 : state.errno();
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        return Syscall.errno((state, arena) -> (int) CHMOD.invokeExact(state, arena.allocateFrom(path), mode));
     }
 
     /** Calls chown(2). Returns 0 or the error number. */
     public static int changeOwner(String path, int uid, int gid) {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        try (Arena arena = Arena.ofConfined()) {
-            return (int) CHOWN.invokeExact(state.segment(), arena.allocateFrom(path), uid, gid) == 0
-                    ? 0
-                    : state.errno();
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        return Syscall.errno((state, arena) -> (int) CHOWN.invokeExact(state, arena.allocateFrom(path), uid, gid));
     }
 
     /** Removes a file; returns 0 or the error number. */
     public static int unlink(String path) {
-        return remove(UNLINK, path);
+        return Syscall.errno((state, arena) -> (int) UNLINK.invokeExact(state, arena.allocateFrom(path)));
     }
 
     /** Removes an empty directory; returns 0 or the error number. */
     public static int removeDirectory(String path) {
-        return remove(RMDIR, path);
-    }
-
-    private static int remove(MethodHandle function, String path) {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        try (Arena arena = Arena.ofConfined()) {
-            return (int) function.invokeExact(state.segment(), arena.allocateFrom(path)) == 0 ? 0 : state.errno();
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        return Syscall.errno((state, arena) -> (int) RMDIR.invokeExact(state, arena.allocateFrom(path)));
     }
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.descriptor.DescriptorSyscalls;
 import org.quorate.posix.function.FunctionPointers;
 import org.quorate.posix.libc.ErrnoCapture;
@@ -100,11 +101,7 @@ public final class FuseDevice implements AutoCloseable {
 
     /** Returns the page size, which is the unit in which the kernel limits requests. */
     public static int pageBytes() {
-        try {
-            return (int) GETPAGESIZE.invokeExact(ErrnoCapture.ofThread().segment());
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        return Syscall.result((state, _) -> (int) GETPAGESIZE.invokeExact(state));
     }
 
     /** Returns the descriptor, which is readable when a request is waiting or the file system has been unmounted. */

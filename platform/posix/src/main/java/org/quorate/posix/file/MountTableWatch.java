@@ -3,12 +3,11 @@ package org.quorate.posix.file;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
-import java.lang.foreign.Arena;
 import java.lang.invoke.MethodHandle;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.descriptor.DescriptorSyscalls;
 import org.quorate.posix.event.Poll;
-import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /** Notices mounts and unmounts in this process's namespace without reading the table; see proc_pid_mounts(5). It is not thread-safe. */
@@ -36,15 +35,8 @@ public final class MountTableWatch implements AutoCloseable {
     }
 
     private void open() throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        try (Arena arena = Arena.ofConfined()) {
-            fd = (int) OPEN.invokeExact(state.segment(), arena.allocateFrom(TABLE), O_CLOEXEC, 0);
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
-        if (fd < 0) {
-            throw new PosixException("open " + TABLE, state.errno());
-        }
+        fd = Syscall.check("open " + TABLE, (state, arena) ->
+                (int) OPEN.invokeExact(state, arena.allocateFrom(TABLE), O_CLOEXEC, 0));
     }
 
     @Override

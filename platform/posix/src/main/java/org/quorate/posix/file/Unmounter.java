@@ -3,10 +3,9 @@ package org.quorate.posix.file;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
-import java.lang.foreign.Arena;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
-import org.quorate.posix.libc.ErrnoCapture;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.libc.Libc;
 
 /** Unmounts file systems. */
@@ -34,13 +33,7 @@ public final class Unmounter {
     }
 
     private static int unmount(Path directory, int flags) {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        try (Arena arena = Arena.ofConfined()) {
-            return (int) UMOUNT2.invokeExact(state.segment(), arena.allocateFrom(directory.toString()), flags) == 0
-                    ? 0
-                    : state.errno();
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        return Syscall.errno(
+                (state, arena) -> (int) UMOUNT2.invokeExact(state, arena.allocateFrom(directory.toString()), flags));
     }
 }

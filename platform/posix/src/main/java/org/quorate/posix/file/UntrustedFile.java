@@ -11,6 +11,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.descriptor.DescriptorSyscalls;
 import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
@@ -70,39 +71,24 @@ public final class UntrustedFile implements AutoCloseable {
      * @throws PosixException if it cannot be opened, or if the last component of the path is a symbolic link (ELOOP)
      */
     public static UntrustedFile open(String path) throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        int fd;
-        try (Arena arena = Arena.ofConfined()) {
-            fd = (int) OPEN.invokeExact(
-                    state.segment(), arena.allocateFrom(path), O_RDWR_CLOEXEC | O_NONBLOCK | O_NOFOLLOW);
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
-        if (fd < 0) {
-            throw new PosixException("open " + path, state.errno());
-        }
+        int flags = O_RDWR_CLOEXEC | O_NONBLOCK | O_NOFOLLOW;
+        int fd = Syscall.check(
+                "open " + path, (state, arena) -> (int) OPEN.invokeExact(state, arena.allocateFrom(path), flags));
         return new UntrustedFile(path, fd);
     }
 
     /** Returns the metadata of the open file, regardless of what its path refers to by now. */
     public Status status() throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment status = arena.allocate(STATX_BYTES, 8);
-            int result = (int) STATX.invokeExact(
-                    state.segment(), fd, arena.allocateFrom(""), AT_EMPTY_PATH, STATX_BASIC_STATS, status);
-            if (result != 0) {
-                throw new PosixException("statx " + path, state.errno());
-            }
+            MemorySegment empty = arena.allocateFrom("");
+            Syscall.check("statx " + path, (state, _) ->
+                    (int) STATX.invokeExact(state, fd, empty, AT_EMPTY_PATH, STATX_BASIC_STATS, status));
             return new Status(
                     (status.get(JAVA_SHORT, STATX_MODE) & FILE_TYPE) == REGULAR,
                     status.get(JAVA_INT, STATX_UID),
                     status.get(JAVA_INT, STATX_LINKS),
                     status.get(JAVA_LONG, STATX_SIZE));
-        } catch (PosixException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
         }
     }
 

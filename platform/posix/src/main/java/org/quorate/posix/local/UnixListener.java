@@ -9,6 +9,7 @@ import java.lang.invoke.MethodHandle;
 import org.jspecify.annotations.Nullable;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.descriptor.DescriptorSyscalls;
 import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
@@ -34,9 +35,9 @@ public final class UnixListener implements AutoCloseable {
      * @param passCredentials whether to set SO_PASSCRED, which accepted sockets inherit, so that the first message
      *     already carries credentials
      */
-    public static UnixListener listen(UnixAddress address, UnixSocket.Type type, int backlog, boolean passCredentials)
-            throws PosixException {
-        int fd = DescriptorSyscalls.socket(UnixSocket.AF_UNIX, type.number | NativeSocketLayouts.SOCK_NONBLOCK, 0);
+    public static UnixListener listen(UnixAddress address, int backlog, boolean passCredentials) throws PosixException {
+        int fd = DescriptorSyscalls.socket(
+                UnixSocket.AF_UNIX, NativeSocketLayouts.SOCK_STREAM | NativeSocketLayouts.SOCK_NONBLOCK, 0);
         boolean done = false;
         try (Arena arena = Arena.ofConfined()) {
             int errno = DescriptorSyscalls.bind(fd, address.sockaddr(arena), address.sockaddrLength());
@@ -57,16 +58,7 @@ public final class UnixListener implements AutoCloseable {
     }
 
     private static void listen(int fd, int backlog, UnixAddress address) throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        int result;
-        try {
-            result = (int) LISTEN.invokeExact(state.segment(), fd, backlog);
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
-        if (result != 0) {
-            throw new PosixException("listen " + address, state.errno());
-        }
+        Syscall.check("listen " + address, (state, _) -> (int) LISTEN.invokeExact(state, fd, backlog));
     }
 
     /** Returns the descriptor to register with epoll. */

@@ -12,6 +12,7 @@ import java.lang.invoke.MethodHandle;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.descriptor.DescriptorSyscalls;
 import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
@@ -19,20 +20,6 @@ import org.quorate.posix.libc.NativeSocketLayouts;
 
 /** A non-blocking, connected Unix socket. */
 public final class UnixSocket implements AutoCloseable {
-    /** The socket types. */
-    public enum Type {
-        STREAM(NativeSocketLayouts.SOCK_STREAM),
-        DATAGRAM(NativeSocketLayouts.SOCK_DGRAM),
-        /** A connected socket that preserves message boundaries. */
-        SEQUENCED_PACKETS(NativeSocketLayouts.SOCK_SEQPACKET);
-
-        final int number;
-
-        Type(int number) {
-            this.number = number;
-        }
-    }
-
     static final int AF_UNIX = 1;
     private static final int SOL_SOCKET = 1;
     private static final int SO_PASSCRED = 16;
@@ -88,14 +75,8 @@ public final class UnixSocket implements AutoCloseable {
      * exist.
      */
     public int connectTo(UnixAddress address) {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        try (Arena arena = Arena.ofConfined()) {
-            int result =
-                    (int) CONNECT.invokeExact(state.segment(), fd, address.sockaddr(arena), address.sockaddrLength());
-            return result == 0 ? 0 : state.errno();
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        return Syscall.errno((state, arena) ->
+                (int) CONNECT.invokeExact(state, fd, address.sockaddr(arena), address.sockaddrLength()));
     }
 
     /** Enlarges both buffers to at least this many bytes, as far as the kernel's limits allow. */
@@ -108,22 +89,16 @@ public final class UnixSocket implements AutoCloseable {
         }
     }
 
-    /** Connects to a listener. It fails with EAGAIN if the listener's backlog is full. */
-    public static UnixSocket connect(UnixAddress address, Type type) throws PosixException {
-        int fd = DescriptorSyscalls.socket(AF_UNIX, type.number | NativeSocketLayouts.SOCK_NONBLOCK, 0);
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        int result;
-        try (Arena arena = Arena.ofConfined()) {
-            result = (int) CONNECT.invokeExact(state.segment(), fd, address.sockaddr(arena), address.sockaddrLength());
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
-        if (result != 0) {
-            int errno = state.errno();
-            DescriptorSyscalls.close(fd);
+    /** Connects a stream socket to a listener. It fails with EAGAIN if the listener's backlog is full. */
+    public static UnixSocket connect(UnixAddress address) throws PosixException {
+        UnixSocket socket = new UnixSocket(DescriptorSyscalls.socket(
+                AF_UNIX, NativeSocketLayouts.SOCK_STREAM | NativeSocketLayouts.SOCK_NONBLOCK, 0));
+        int errno = socket.connectTo(address);
+        if (errno != 0) {
+            socket.close();
             throw new PosixException("connect " + address, errno);
         }
-        return new UnixSocket(fd);
+        return socket;
     }
 
     /** Returns the descriptor to register with epoll. */

@@ -8,6 +8,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.descriptor.DescriptorSyscalls;
 import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
@@ -43,11 +44,7 @@ public final class SharedMemory {
 
     /** Returns the page size in bytes: 4 KiB on x86-64, and 4, 16 or 64 KiB on aarch64. */
     public static int pageBytes() {
-        try {
-            return (int) (long) SYSCONF.invokeExact(ErrnoCapture.ofThread().segment(), SC_PAGESIZE);
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        return Syscall.result((state, _) -> (int) (long) SYSCONF.invokeExact(state, SC_PAGESIZE));
     }
 
     /**
@@ -59,21 +56,14 @@ public final class SharedMemory {
     public static MemorySegment create(String path, long bytes, int uid, int gid, Arena arena) throws PosixException {
         int fd = open(path, O_RDWR_CLOEXEC | O_CREAT_EXCL);
         try {
-            ErrnoCapture state = ErrnoCapture.ofThread();
-            if ((int) FTRUNCATE.invokeExact(state.segment(), fd, bytes) != 0) {
-                throw new PosixException("ftruncate " + path, state.errno());
-            }
+            truncate(path, fd, bytes);
             // Without preallocation, the first access would fault if the file system is full.
-            int errno = (int) POSIX_FALLOCATE.invokeExact(state.segment(), fd, 0L, bytes);
+            int errno = Syscall.result((state, _) -> (int) POSIX_FALLOCATE.invokeExact(state, fd, 0L, bytes));
             if (errno != 0) {
                 throw new PosixException("posix_fallocate " + path, errno);
             }
-            int ignored = (int) FCHOWN.invokeExact(state.segment(), fd, uid, gid);
+            int _ = Syscall.result((state, _) -> (int) FCHOWN.invokeExact(state, fd, uid, gid));
             return map(path, fd, bytes, arena);
-        } catch (PosixException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
         } finally {
             DescriptorSyscalls.close(fd);
         }
@@ -83,38 +73,31 @@ public final class SharedMemory {
     public static MemorySegment open(String path, long bytes, Arena arena) throws PosixException {
         int fd = open(path, O_RDWR_CLOEXEC);
         try {
-            ErrnoCapture state = ErrnoCapture.ofThread();
-            if ((int) FTRUNCATE.invokeExact(state.segment(), fd, bytes) != 0) {
-                throw new PosixException("ftruncate " + path, state.errno());
-            }
+            truncate(path, fd, bytes);
             return map(path, fd, bytes, arena);
-        } catch (PosixException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
         } finally {
             DescriptorSyscalls.close(fd);
         }
     }
 
     private static int open(String path, int flags) throws PosixException {
+        return Syscall.check(
+                "open " + path, (state, arena) -> (int) OPEN.invokeExact(state, arena.allocateFrom(path), flags, MODE));
+    }
+
+    private static void truncate(String path, int fd, long bytes) throws PosixException {
+        Syscall.check("ftruncate " + path, (state, _) -> (int) FTRUNCATE.invokeExact(state, fd, bytes));
+    }
+
+    private static MemorySegment map(String path, int fd, long bytes, Arena arena) throws PosixException {
         ErrnoCapture state = ErrnoCapture.ofThread();
-        int fd;
-        try (Arena arena = Arena.ofConfined()) {
-            fd = (int) OPEN.invokeExact(state.segment(), arena.allocateFrom(path), flags, MODE);
+        MemorySegment address;
+        try {
+            address = (MemorySegment)
+                    MMAP.invokeExact(state.segment(), MemorySegment.NULL, bytes, PROT_READ_WRITE, MAP_SHARED, fd, 0L);
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }
-        if (fd < 0) {
-            throw new PosixException("open " + path, state.errno());
-        }
-        return fd;
-    }
-
-    private static MemorySegment map(String path, int fd, long bytes, Arena arena) throws Throwable {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        MemorySegment address = (MemorySegment)
-                MMAP.invokeExact(state.segment(), MemorySegment.NULL, bytes, PROT_READ_WRITE, MAP_SHARED, fd, 0L);
         if (address.address() == -1L) {
             throw new PosixException("mmap " + path, state.errno());
         }
@@ -122,11 +105,7 @@ public final class SharedMemory {
     }
 
     private static void unmap(MemorySegment mapping) {
-        try {
-            int ignored = (int) MUNMAP.invokeExact(ErrnoCapture.ofThread().segment(), mapping, mapping.byteSize());
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        int _ = Syscall.result((state, _) -> (int) MUNMAP.invokeExact(state, mapping, mapping.byteSize()));
     }
 
     /**

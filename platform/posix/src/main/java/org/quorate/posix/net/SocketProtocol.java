@@ -8,7 +8,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.libc.ErrnoCapture;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.libc.Libc;
 
 /** Identifies a socket of any process. The tables in /proc/net cannot do that, because they omit unbound and disconnected sockets. */
@@ -25,23 +25,12 @@ public final class SocketProtocol {
      * @param descriptor an entry of /proc/PID/fd
      */
     public static String of(Path descriptor) throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment name = arena.allocate(MAX_NAME_BYTES + 1);
-            long length;
-            try {
-                length = (long) GETXATTR.invokeExact(
-                        state.segment(),
-                        arena.allocateFrom(descriptor.toString()),
-                        arena.allocateFrom("system.sockprotoname"),
-                        name,
-                        MAX_NAME_BYTES);
-            } catch (Throwable thrown) {
-                throw Libc.unexpected(thrown);
-            }
-            if (length < 0) {
-                throw new PosixException("read the protocol of " + descriptor, state.errno());
-            }
+            MemorySegment path = arena.allocateFrom(descriptor.toString());
+            MemorySegment attribute = arena.allocateFrom("system.sockprotoname");
+            Syscall.check("read the protocol of " + descriptor, (state, _) ->
+                    (int) (long) GETXATTR.invokeExact(state, path, attribute, name, MAX_NAME_BYTES));
             return name.getString(0);
         }
     }

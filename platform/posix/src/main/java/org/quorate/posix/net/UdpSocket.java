@@ -16,8 +16,8 @@ import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.descriptor.DescriptorSyscalls;
-import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /**
@@ -191,19 +191,10 @@ public final class UdpSocket implements AutoCloseable {
     }
 
     private static int boundPort(int fd) throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment name = arena.allocate(SIN6_BYTES, 8);
             MemorySegment length = arena.allocateFrom(JAVA_INT, SIN6_BYTES);
-            int result;
-            try {
-                result = (int) GETSOCKNAME.invokeExact(state.segment(), fd, name, length);
-            } catch (Throwable thrown) {
-                throw Libc.unexpected(thrown);
-            }
-            if (result != 0) {
-                throw new PosixException("getsockname", state.errno());
-            }
+            Syscall.check("getsockname", (state, _) -> (int) GETSOCKNAME.invokeExact(state, fd, name, length));
             return name.get(NET_SHORT, SA_PORT) & 0xFFFF;
         }
     }

@@ -6,14 +6,14 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.libc.ErrnoCapture;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.libc.Libc;
 
 /**
@@ -44,12 +44,7 @@ public final class CpuScheduling {
 
     /** Returns the highest real-time priority, which is 99 on Linux. */
     public static int maxRoundRobinPriority() {
-        try {
-            return (int)
-                    SCHED_GET_PRIORITY_MAX.invokeExact(ErrnoCapture.ofThread().segment(), SCHED_RR);
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        return Syscall.result((state, _) -> (int) SCHED_GET_PRIORITY_MAX.invokeExact(state, SCHED_RR));
     }
 
     /**
@@ -86,26 +81,15 @@ public final class CpuScheduling {
     }
 
     private static void schedule(int thread, String what, int policy, int priority) throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        int result;
-        try (Arena arena = Arena.ofConfined()) {
-            result = (int) SCHED_SETSCHEDULER.invokeExact(
-                    state.segment(), thread, policy, arena.allocateFrom(JAVA_INT, priority));
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
-        if (result != 0) {
-            throw new PosixException(what, state.errno());
-        }
+        Syscall.check(what, (state, arena) -> {
+            MemorySegment parameters = arena.allocateFrom(JAVA_INT, priority);
+            return (int) SCHED_SETSCHEDULER.invokeExact(state, thread, policy, parameters);
+        });
     }
 
     /** Returns whether the calling thread runs under SCHED_RR. */
     public static boolean isRoundRobin() {
-        try {
-            return (int) SCHED_GETSCHEDULER.invokeExact(ErrnoCapture.ofThread().segment(), THIS_THREAD) == SCHED_RR;
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        return Syscall.result((state, _) -> (int) SCHED_GETSCHEDULER.invokeExact(state, THIS_THREAD)) == SCHED_RR;
     }
 
     /**
@@ -118,16 +102,8 @@ public final class CpuScheduling {
     }
 
     static void nice(int thread, int nice) throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        int result;
-        try {
-            result = (int) SETPRIORITY.invokeExact(state.segment(), PRIO_PROCESS, thread, nice);
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
-        if (result != 0) {
-            throw new PosixException("setpriority " + nice, state.errno());
-        }
+        Syscall.check(
+                "setpriority " + nice, (state, _) -> (int) SETPRIORITY.invokeExact(state, PRIO_PROCESS, thread, nice));
     }
 
     /** The result of {@link #moveToRootCgroup}. Each failure has its own log message. */

@@ -3,11 +3,10 @@ package org.quorate.posix.process;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
-import java.lang.foreign.Arena;
 import java.lang.invoke.MethodHandle;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.descriptor.DescriptorSyscalls;
-import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /**
@@ -28,16 +27,7 @@ public final class Daemonizer {
 
     /** Starts a new session, which detaches from the terminal. It fails with EPERM for a process group leader. */
     public static void start() throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        int result;
-        try {
-            result = (int) SETSID.invokeExact(state.segment());
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
-        if (result < 0) {
-            throw new PosixException("setsid", state.errno());
-        }
+        Syscall.check("setsid", (state, _) -> (int) SETSID.invokeExact(state));
     }
 
     /**
@@ -46,25 +36,13 @@ public final class Daemonizer {
      * @return the previous mask
      */
     public static int umask(int mask) {
-        try {
-            return (int) UMASK.invokeExact(ErrnoCapture.ofThread().segment(), mask);
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        return Syscall.result((state, _) -> (int) UMASK.invokeExact(state, mask));
     }
 
     /** Connects standard input, output and error to /dev/null. */
     public static void redirectStandardStreams() throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        int fd;
-        try (Arena arena = Arena.ofConfined()) {
-            fd = (int) OPEN.invokeExact(state.segment(), arena.allocateFrom("/dev/null"), O_RDWR_CLOEXEC);
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
-        if (fd < 0) {
-            throw new PosixException("open /dev/null", state.errno());
-        }
+        int fd = Syscall.check("open /dev/null", (state, arena) ->
+                (int) OPEN.invokeExact(state, arena.allocateFrom("/dev/null"), O_RDWR_CLOEXEC));
         try {
             for (int standard = 0; standard < STANDARD_DESCRIPTORS; standard++) {
                 duplicate(fd, standard);
@@ -85,15 +63,7 @@ public final class Daemonizer {
     }
 
     private static void duplicate(int fd, int onto) throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        int result;
-        try {
-            result = (int) DUP2.invokeExact(state.segment(), fd, onto);
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
-        if (result < 0) {
-            throw new PosixException("dup2 of descriptor " + fd + " onto " + onto, state.errno());
-        }
+        Syscall.check(
+                "dup2 of descriptor " + fd + " onto " + onto, (state, _) -> (int) DUP2.invokeExact(state, fd, onto));
     }
 }

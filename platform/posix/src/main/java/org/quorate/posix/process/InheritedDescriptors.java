@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.libc.ErrnoCapture;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.libc.Libc;
 
 /** Chooses the descriptors that survive {@link ProcessExec}. The JVM opens its own files and sockets without close-on-exec. */
@@ -38,16 +38,10 @@ public final class InheritedDescriptors {
     }
 
     private static void setFlags(int fd, int flags) throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        int result;
-        try {
-            result = (int) FCNTL.invokeExact(state.segment(), fd, F_SETFD, flags);
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        int errno = Syscall.errno((state, _) -> (int) FCNTL.invokeExact(state, fd, F_SETFD, flags));
         // Another thread may have closed the descriptor meanwhile.
-        if (result != 0 && state.errno() != Errno.EBADF) {
-            throw new PosixException("fcntl", state.errno());
+        if (errno != 0 && errno != Errno.EBADF) {
+            throw new PosixException("fcntl", errno);
         }
     }
 }

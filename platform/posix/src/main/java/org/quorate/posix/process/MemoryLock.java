@@ -11,7 +11,7 @@ import java.lang.invoke.MethodHandle;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.libc.ErrnoCapture;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.libc.Libc;
 
 /** Locks the process in memory, so that swapping does not cause a token loss (spec 50 §2.4). */
@@ -64,16 +64,8 @@ public final class MemoryLock {
     }
 
     private static void limit(MethodHandle function, MemorySegment softAndHard) throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        int result;
-        try {
-            result = (int) function.invokeExact(state.segment(), RLIMIT_MEMLOCK, softAndHard);
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
-        if (result != 0) {
-            throw new PosixException("setrlimit RLIMIT_MEMLOCK", state.errno());
-        }
+        Syscall.check("setrlimit RLIMIT_MEMLOCK", (state, _) ->
+                (int) function.invokeExact(state, RLIMIT_MEMLOCK, softAndHard));
     }
 
     /** Reads a file and keeps it in the page cache until the process ends. */
@@ -86,16 +78,7 @@ public final class MemoryLock {
 
     /** Reads and locks all pages of a mapped range of addresses. */
     public static void lock(long address, long bytes) throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        int result;
-        try {
-            result = (int) MLOCK.invokeExact(state.segment(), address, bytes);
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
-        if (result != 0) {
-            throw new PosixException("mlock", state.errno());
-        }
+        Syscall.check("mlock", (state, _) -> (int) MLOCK.invokeExact(state, address, bytes));
     }
 
     /**
@@ -103,23 +86,11 @@ public final class MemoryLock {
      * than it uses, and locking all of it would multiply the resident size.
      */
     public static void lockAll() throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
-        int result;
-        try {
-            result = (int) MLOCKALL.invokeExact(state.segment(), MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT);
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
-        if (result != 0) {
-            throw new PosixException("mlockall", state.errno());
-        }
+        Syscall.check(
+                "mlockall", (state, _) -> (int) MLOCKALL.invokeExact(state, MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT));
     }
 
     public static void unlockAll() {
-        try {
-            int ignored = (int) MUNLOCKALL.invokeExact(ErrnoCapture.ofThread().segment());
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        int _ = Syscall.result((state, _) -> (int) MUNLOCKALL.invokeExact(state));
     }
 }

@@ -7,6 +7,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.util.OptionalInt;
+import org.quorate.posix.Syscall;
 import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
@@ -47,11 +48,7 @@ public final class UnixAccounts {
     }
 
     private static int own(MethodHandle function) {
-        try {
-            return (int) function.invokeExact(ErrnoCapture.ofThread().segment());
-        } catch (Throwable thrown) {
-            throw Libc.unexpected(thrown);
-        }
+        return Syscall.result((state, _) -> (int) function.invokeExact(state));
     }
 
     // This is synchronized because the functions return static memory.

@@ -12,8 +12,6 @@ import java.time.LocalDateTime;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.base.log.Level;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
@@ -25,14 +23,13 @@ class LocalSocketsTest {
     @TempDir
     Path directory;
 
-    @ParameterizedTest
-    @EnumSource(value = UnixSocket.Type.class, names = "DATAGRAM", mode = EnumSource.Mode.EXCLUDE)
-    void aClientConnectsTalksAndLeaves(UnixSocket.Type type) throws Exception {
+    @Test
+    void aClientConnectsTalksAndLeaves() throws Exception {
         UnixAddress address = UnixAddress.ofPaddedAbstract(
                 "quorate-test-" + ProcessHandle.current().pid());
-        try (UnixListener listener = UnixListener.listen(address, type, 8, true)) {
+        try (UnixListener listener = UnixListener.listen(address, 8, true)) {
             assertThat(listener.accept()).isNull();
-            try (UnixSocket client = UnixSocket.connect(address, type);
+            try (UnixSocket client = UnixSocket.connect(address);
                     UnixSocket server = Objects.requireNonNull(listener.accept())) {
                 byte[] buffer = new byte[16];
                 assertThat(server.read(buffer, 0, 16)).isEqualTo(-Errno.EAGAIN);
@@ -54,8 +51,8 @@ class LocalSocketsTest {
     @Test
     void zerosAreWrittenAndBytesSkippedUpToAPage() throws Exception {
         UnixAddress address = UnixAddress.ofPath(directory.resolve("socket").toString());
-        try (UnixListener listener = UnixListener.listen(address, UnixSocket.Type.STREAM, 1, false);
-                UnixSocket client = UnixSocket.connect(address, UnixSocket.Type.STREAM);
+        try (UnixListener listener = UnixListener.listen(address, 1, false);
+                UnixSocket client = UnixSocket.connect(address);
                 UnixSocket server = Objects.requireNonNull(listener.accept())) {
             assertThat(server.skip(1)).isEqualTo(-Errno.EAGAIN);
             assertThat(client.write(new byte[] {7, 7}, 0, 2)).isEqualTo(2);
@@ -77,10 +74,9 @@ class LocalSocketsTest {
     @Test
     void theLengthOfAnAbstractNameIsPartOfIt() throws Exception {
         String name = "quorate-length-" + ProcessHandle.current().pid();
-        try (UnixListener listener =
-                UnixListener.listen(UnixAddress.ofPaddedAbstract(name), UnixSocket.Type.STREAM, 1, false)) {
+        try (UnixListener listener = UnixListener.listen(UnixAddress.ofPaddedAbstract(name), 1, false)) {
             assertThat(listener.fd()).isPositive();
-            assertThatThrownBy(() -> UnixSocket.connect(UnixAddress.ofAbstract(name), UnixSocket.Type.STREAM))
+            assertThatThrownBy(() -> UnixSocket.connect(UnixAddress.ofAbstract(name)))
                     .isInstanceOfSatisfying(
                             PosixException.class, e -> assertThat(e.errno()).isEqualTo(Errno.ECONNREFUSED));
         }
@@ -89,8 +85,7 @@ class LocalSocketsTest {
     @Test
     void aSocketFileServesAnyClient() throws Exception {
         Path file = directory.resolve("socket");
-        try (UnixListener listener =
-                        UnixListener.listen(UnixAddress.ofPath(file.toString()), UnixSocket.Type.STREAM, 1, false);
+        try (UnixListener listener = UnixListener.listen(UnixAddress.ofPath(file.toString()), 1, false);
                 SocketChannel client = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             assertThat(client.connect(UnixDomainSocketAddress.of(file))).isTrue();
             UnixSocket server = Objects.requireNonNull(listener.accept());

@@ -41,7 +41,7 @@ public final class SocketWatchdog implements Watchdog {
             return;
         }
         try {
-            connection = UnixSocket.connect(UnixAddress.ofPath(path.toString()), UnixSocket.Type.STREAM);
+            connection = UnixSocket.connect(UnixAddress.ofPath(path.toString()));
         } catch (PosixException e) {
             throw new HaException(
                     "unable to open watchdog socket - " + e.errnoText() + "; see 'journalctl -u watchdog-mux'", e);

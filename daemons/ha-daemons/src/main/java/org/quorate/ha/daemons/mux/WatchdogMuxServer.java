@@ -53,7 +53,7 @@ final class WatchdogMuxServer implements AutoCloseable {
             return;
         }
         Files.deleteIfExists(socket);
-        listener = UnixListener.listen(UnixAddress.ofPath(socket.toString()), UnixSocket.Type.STREAM, BACKLOG, false);
+        listener = UnixListener.listen(UnixAddress.ofPath(socket.toString()), BACKLOG, false);
         epoll.add(listener.fd(), Epoll.IN, listener.fd());
         // Whoever can connect can reset the machine.
         Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-------"));

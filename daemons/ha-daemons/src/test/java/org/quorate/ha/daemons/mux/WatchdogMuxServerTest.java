@@ -110,7 +110,7 @@ class WatchdogMuxServerTest implements WatchdogDevice {
 
     @Test
     void aClientThatDiesEndsTheFeeding() throws IOException {
-        try (UnixSocket _ = UnixSocket.connect(UnixAddress.ofPath(socket.toString()), UnixSocket.Type.STREAM)) {
+        try (UnixSocket _ = UnixSocket.connect(UnixAddress.ofPath(socket.toString()))) {
             serveUntil(2000);
         }
         serveUntil(9000);
