@@ -22,6 +22,8 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.ipc.libqb.LibqbSocketDirectory;
 import org.quorate.ipc.message.CmapMessages;
 import org.quorate.ipc.message.CpgMessages;
+import org.quorate.ipc.message.HandleRequest;
+import org.quorate.ipc.message.HandleResponse;
 import org.quorate.ipc.message.QuorumMessages;
 
 /**
@@ -150,18 +152,18 @@ public final class OneShotClient<E extends Exception> implements AutoCloseable {
         long handle = cpg.call(
                         what,
                         new CpgMessages.IterationInitialize(namesOnly ? GROUP_NAMES : ALL_GROUPS, new byte[0]),
-                        CpgMessages.IterationInitializeResponse::decode)
+                        HandleResponse::decode)
                 .handle();
         List<CpgGroupEntry> entries = new ArrayList<>();
         while (true) {
             CpgMessages.IterationNextResponse next = cpg.callUnless(
                             StatusCode.NO_SECTIONS,
                             what,
-                            new CpgMessages.HandleRequest(CpgMessages.ITERATION_NEXT, handle),
+                            new HandleRequest(CpgMessages.ITERATION_NEXT, handle),
                             CpgMessages.IterationNextResponse::decode)
                     .orElse(null);
             if (next == null) {
-                cpg.call(what, new CpgMessages.HandleRequest(CpgMessages.ITERATION_FINALIZE, handle));
+                cpg.call(what, new HandleRequest(CpgMessages.ITERATION_FINALIZE, handle));
                 return entries;
             }
             byte[] name = next.group();

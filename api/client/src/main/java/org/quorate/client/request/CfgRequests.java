@@ -7,6 +7,8 @@ import org.quorate.base.StatusCode;
 import org.quorate.ipc.message.CfgMessages;
 import org.quorate.ipc.message.HeaderOnlyRequest;
 import org.quorate.ipc.message.NodeStatusResponse;
+import org.quorate.ipc.message.NumberRequest;
+import org.quorate.ipc.message.NumberResponse;
 
 /** The requests of the service cfg (spec 40 §14). Node IDs are unsigned. */
 public record CfgRequests<E extends Exception>(IpcServiceCaller<E> calls) {
@@ -17,8 +19,8 @@ public record CfgRequests<E extends Exception>(IpcServiceCaller<E> calls) {
         return calls.call(
                         "reading the local node ID",
                         new HeaderOnlyRequest(CfgMessages.LOCAL_GET),
-                        CfgMessages.LocalGetResponse::decode)
-                .nodeId();
+                        NumberResponse::decode)
+                .number();
     }
 
     /** Returns a node's numeric addresses in link order, or an empty list for an unknown node. */
@@ -26,7 +28,7 @@ public record CfgRequests<E extends Exception>(IpcServiceCaller<E> calls) {
         Optional<CfgMessages.NodeAddressesResponse> answer = calls.callUnless(
                 StatusCode.NOT_EXIST,
                 "reading the addresses of node " + Integer.toUnsignedString(nodeId),
-                new CfgMessages.NumberRequest(CfgMessages.GET_NODE_ADDRESSES, nodeId),
+                new NumberRequest(CfgMessages.GET_NODE_ADDRESSES, nodeId),
                 CfgMessages.NodeAddressesResponse::decode);
         return answer.isEmpty()
                 ? List.of()
@@ -59,6 +61,6 @@ public record CfgRequests<E extends Exception>(IpcServiceCaller<E> calls) {
     public void shutDown(boolean force) throws E {
         calls.callOnce(
                 "shutting down the local node",
-                new CfgMessages.NumberRequest(CfgMessages.TRY_SHUTDOWN, force ? SHUTDOWN_REGARDLESS : SHUTDOWN_ASKING));
+                new NumberRequest(CfgMessages.TRY_SHUTDOWN, force ? SHUTDOWN_REGARDLESS : SHUTDOWN_ASKING));
     }
 }

@@ -13,7 +13,10 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.ipc.message.CmapMessages;
+import org.quorate.ipc.message.HandleRequest;
+import org.quorate.ipc.message.HandleResponse;
 import org.quorate.ipc.message.IpcMessage;
+import org.quorate.ipc.message.NumberRequest;
 
 /** The requests of the service cmap (spec 40 §11). A key has at most {@link ClusterMap#MAX_KEY_BYTES} bytes. */
 public final class CmapRequests<E extends Exception> {
@@ -32,7 +35,9 @@ public final class CmapRequests<E extends Exception> {
 
     /** Chooses the map of all later requests on this connection. */
     public void select(MapKind map) throws E {
-        calls.call("selecting the map", new CmapMessages.SetCurrentMap(map == MapKind.CONFIGURATION ? 0 : 1));
+        calls.call(
+                "selecting the map",
+                new NumberRequest(CmapMessages.SET_CURRENT_MAP, map == MapKind.CONFIGURATION ? 0 : 1));
     }
 
     /** Returns the value, or {@code null} if there is no such key. */
@@ -59,9 +64,9 @@ public final class CmapRequests<E extends Exception> {
         long handle = calls.call(
                         what,
                         new CmapMessages.KeyRequest(CmapMessages.ITERATION_INITIALIZE, checked(prefix)),
-                        CmapMessages.HandleResponse::decode)
+                        HandleResponse::decode)
                 .handle();
-        IpcMessage next = new CmapMessages.HandleRequest(CmapMessages.ITERATION_NEXT, handle);
+        IpcMessage next = new HandleRequest(CmapMessages.ITERATION_NEXT, handle);
         List<String> keys = new ArrayList<>();
         boolean complete = false;
         try {
@@ -76,7 +81,7 @@ public final class CmapRequests<E extends Exception> {
             }
         } finally {
             if (complete || calls.outlivesFailures()) {
-                calls.call(what, new CmapMessages.HandleRequest(CmapMessages.ITERATION_FINALIZE, handle));
+                calls.call(what, new HandleRequest(CmapMessages.ITERATION_FINALIZE, handle));
             }
         }
         return keys;
@@ -122,12 +127,12 @@ public final class CmapRequests<E extends Exception> {
         return calls.call(
                         "tracking " + key,
                         new CmapMessages.TrackAdd(checked(key), bits, instance),
-                        CmapMessages.HandleResponse::decode)
+                        HandleResponse::decode)
                 .handle();
     }
 
     public void untrack(String key, long handle) throws E {
-        calls.call("untracking " + key, new CmapMessages.HandleRequest(CmapMessages.TRACK_DELETE, handle));
+        calls.call("untracking " + key, new HandleRequest(CmapMessages.TRACK_DELETE, handle));
     }
 
     /** Decodes the values of an event and hands them to a tracker. */

@@ -1,5 +1,6 @@
 package org.quorate.client.request;
 
+import org.quorate.ipc.message.NumberRequest;
 import org.quorate.ipc.message.QuorumMessages;
 
 /** The requests of the service quorum (spec 40 §12). */
@@ -15,8 +16,7 @@ public record QuorumRequests<E extends Exception>(IpcServiceCaller<E> calls) {
 
     /** Subscribes this connection to events. */
     public void track(int flags) throws E {
-        calls.call(
-                "selecting the quorum model", new QuorumMessages.NumberRequest(QuorumMessages.MODEL_GET_TYPE, MODEL));
-        calls.call("tracking quorum", new QuorumMessages.NumberRequest(QuorumMessages.TRACK_START, flags));
+        calls.call("selecting the quorum model", new NumberRequest(QuorumMessages.MODEL_GET_TYPE, MODEL));
+        calls.call("tracking quorum", new NumberRequest(QuorumMessages.TRACK_START, flags));
     }
 }

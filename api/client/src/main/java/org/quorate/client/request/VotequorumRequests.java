@@ -4,6 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.quorate.base.StatusCode;
 import org.quorate.client.VoteInfo;
+import org.quorate.ipc.message.NumberRequest;
 import org.quorate.ipc.message.VotequorumMessages;
 
 /** The requests of the service votequorum (spec 40 §13). Node IDs are unsigned. */
@@ -12,7 +13,7 @@ public record VotequorumRequests<E extends Exception>(IpcServiceCaller<E> calls)
     public VotequorumMessages.InfoResponse info(int nodeId) throws E {
         return calls.call(
                 reading(nodeId),
-                new VotequorumMessages.NumberRequest(VotequorumMessages.GET_INFO, nodeId),
+                new NumberRequest(VotequorumMessages.GET_INFO, nodeId),
                 VotequorumMessages.InfoResponse::decode);
     }
 
@@ -56,9 +57,7 @@ public record VotequorumRequests<E extends Exception>(IpcServiceCaller<E> calls)
     }
 
     public void setExpected(int votes) throws E {
-        calls.call(
-                "setting expected votes to " + votes,
-                new VotequorumMessages.NumberRequest(VotequorumMessages.SET_EXPECTED, votes));
+        calls.call("setting expected votes to " + votes, new NumberRequest(VotequorumMessages.SET_EXPECTED, votes));
     }
 
     public void set(int nodeId, int votes) throws E {

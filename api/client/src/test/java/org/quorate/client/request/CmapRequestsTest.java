@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.quorate.base.StatusCode;
 import org.quorate.ipc.message.CmapMessages;
+import org.quorate.ipc.message.HandleRequest;
 import org.quorate.ipc.message.IpcMessage;
 
 class CmapRequestsTest {
-    private static final IpcMessage FINALIZE = new CmapMessages.HandleRequest(CmapMessages.ITERATION_FINALIZE, 0);
+    private static final IpcMessage FINALIZE = new HandleRequest(CmapMessages.ITERATION_FINALIZE, 0);
 
     private final List<IpcMessage> sent = new ArrayList<>();
 

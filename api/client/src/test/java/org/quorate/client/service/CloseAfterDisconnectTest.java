@@ -22,6 +22,7 @@ import org.quorate.client.Subscription;
 import org.quorate.client.request.CmapRequests;
 import org.quorate.ipc.message.CmapMessages;
 import org.quorate.ipc.message.CpgMessages;
+import org.quorate.ipc.message.HandleResponse;
 import org.quorate.ipc.message.HeaderOnlyResponse;
 import org.quorate.ipc.message.IpcMessage;
 
@@ -54,7 +55,7 @@ class CloseAfterDisconnectTest {
     }
 
     private Subscription tracking(CmapSession map) {
-        answer(new CmapMessages.HandleResponse(CmapMessages.TRACK_ADD, StatusCode.OK.number(), 5));
+        answer(new HandleResponse(CmapMessages.TRACK_ADD, StatusCode.OK.number(), 5));
         return map.trackPrefix("a.", (key, now, before) -> {});
     }
 

@@ -22,6 +22,7 @@ import org.quorate.ipc.message.CfgMessages;
 import org.quorate.ipc.message.CpgDataMessages;
 import org.quorate.ipc.message.CpgMessages;
 import org.quorate.ipc.message.HeaderOnlyResponse;
+import org.quorate.ipc.message.NumberResponse;
 import org.quorate.ipc.message.QuorumMessages;
 
 /** A lock is lost as soon as its own node lacks quorum, although the group has reported no change. */
@@ -43,7 +44,7 @@ class QuorumLossTest {
     @BeforeEach
     void holdTheLock() {
         int ok = StatusCode.OK.number();
-        cfg.answer(new CfgMessages.LocalGetResponse(ok, NODE));
+        cfg.answer(new NumberResponse(CfgMessages.LOCAL_GET_RESPONSE, ok, NODE));
         quorum.answer(new HeaderOnlyResponse(1, ok));
         quorum.event(new QuorumMessages.QuorumV1(true, RING, NODES));
         cpg.answer(new HeaderOnlyResponse(1, ok));

@@ -71,36 +71,6 @@ public final class CfgMessages {
         }
     }
 
-    /**
-     * A request with one number, 24 bytes: u32 @16. It is used for try shutdown (0 ask, 1 regardless, 2 immediately),
-     * reply to shutdown (0 no, 1 yes) and get node addresses (the node ID). Track start has an ignored u8 @16 instead.
-     */
-    public record NumberRequest(int id, int number) implements IpcMessage {
-        private static final int BYTES = 24;
-        private static final int NUMBER = 16;
-
-        @Override
-        public byte[] encode() {
-            byte[] message = IpcMessageHeader.request(id, BYTES);
-            if (id == TRACK_START) {
-                message[NUMBER] = (byte) number;
-            } else {
-                Endian.LITTLE.putInt(message, NUMBER, number);
-            }
-            return message;
-        }
-
-        public static @Nullable NumberRequest decode(byte[] buffer, int offset, int length) {
-            if (length < BYTES) {
-                return null;
-            }
-            int id = IpcMessageHeader.id(buffer, offset);
-            int at = offset + NUMBER;
-            return new NumberRequest(
-                    id, id == TRACK_START ? Endian.getU8(buffer, at) : Endian.LITTLE.getInt(buffer, at));
-        }
-    }
-
     /** The request for a node's link status, 32 bytes: node u32 @16, version of the answer u32 @24. */
     public record NodeStatusGet(int nodeId, int version) implements IpcMessage {
         private static final int BYTES = 32;
@@ -162,27 +132,6 @@ public final class CfgMessages {
             }
             return message;
         }
-
-        public static @Nullable RingStatusResponse decode(byte[] buffer, int offset, int length) {
-            if (length < BYTES) {
-                return null;
-            }
-            int error = IpcMessageHeader.error(buffer, offset);
-            int count = Endian.LITTLE.getInt(buffer, offset + COUNT);
-            if (error != OK) {
-                return new RingStatusResponse(error, List.of());
-            }
-            if (count < 0 || count > MAX_INTERFACES) {
-                return null;
-            }
-            List<Interface> interfaces = new ArrayList<>(count);
-            for (int i = 0; i < count; i++) {
-                interfaces.add(new Interface(
-                        IpcFieldCodec.text(buffer, offset + NAMES + NAME_BYTES * i, NAME_BYTES),
-                        IpcFieldCodec.text(buffer, offset + STATES + STATUS_BYTES * i, STATUS_BYTES)));
-            }
-            return new RingStatusResponse(error, interfaces);
-        }
     }
 
     /**
@@ -240,26 +189,6 @@ public final class CfgMessages {
         }
     }
 
-    /** The response with the local node ID, 32 bytes: node u32 @24. */
-    public record LocalGetResponse(int error, int nodeId) implements IpcMessage {
-        private static final int BYTES = 32;
-        private static final int NODE = 24;
-
-        @Override
-        public byte[] encode() {
-            byte[] message = IpcMessageHeader.response(LOCAL_GET_RESPONSE, BYTES, error);
-            Endian.LITTLE.putInt(message, NODE, nodeId);
-            return message;
-        }
-
-        public static @Nullable LocalGetResponse decode(byte[] buffer, int offset, int length) {
-            return length < BYTES
-                    ? null
-                    : new LocalGetResponse(
-                            IpcMessageHeader.error(buffer, offset), Endian.LITTLE.getInt(buffer, offset + NODE));
-        }
-    }
-
     /**
      * The event that asks a client to agree to a shutdown, 32 bytes: flags u32 @24. The error field is 1, or 5 after
      * the timeout.
@@ -273,13 +202,6 @@ public final class CfgMessages {
             byte[] message = IpcMessageHeader.response(TEST_SHUTDOWN_EVENT, BYTES, error);
             Endian.LITTLE.putInt(message, FLAGS, flags);
             return message;
-        }
-
-        public static @Nullable TestShutdown decode(byte[] buffer, int offset, int length) {
-            return length < BYTES
-                    ? null
-                    : new TestShutdown(
-                            IpcMessageHeader.error(buffer, offset), Endian.LITTLE.getInt(buffer, offset + FLAGS));
         }
     }
 }

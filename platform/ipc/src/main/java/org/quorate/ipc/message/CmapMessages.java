@@ -134,26 +134,6 @@ public final class CmapMessages {
         }
     }
 
-    /** The request for iteration next, iteration finalize or track delete, 24 bytes: handle u64 @16. */
-    public record HandleRequest(int id, long handle) implements IpcMessage {
-        private static final int BYTES = 24;
-        private static final int HANDLE = 16;
-
-        @Override
-        public byte[] encode() {
-            byte[] message = IpcMessageHeader.request(id, BYTES);
-            Endian.LITTLE.putLong(message, HANDLE, handle);
-            return message;
-        }
-
-        public static @Nullable HandleRequest decode(byte[] buffer, int offset, int length) {
-            return length < BYTES
-                    ? null
-                    : new HandleRequest(
-                            IpcMessageHeader.id(buffer, offset), Endian.LITTLE.getLong(buffer, offset + HANDLE));
-        }
-    }
-
     /**
      * The request to track keys, 296 bytes: key @16 (length 0 means all keys), track type i32 @280, the client's own
      * handle u64 @288.
@@ -190,25 +170,6 @@ public final class CmapMessages {
                     all ? "" : IpcFieldCodec.name(buffer, offset + KEY),
                     Endian.LITTLE.getInt(buffer, offset + TYPE),
                     Endian.LITTLE.getLong(buffer, offset + INSTANCE));
-        }
-    }
-
-    /**
-     * The request to select a map, 24 bytes: map i32 @16, which is 0 for the configuration and 1 for the statistics.
-     */
-    public record SetCurrentMap(int map) implements IpcMessage {
-        private static final int BYTES = 24;
-        private static final int MAP = 16;
-
-        @Override
-        public byte[] encode() {
-            byte[] message = IpcMessageHeader.request(SET_CURRENT_MAP, BYTES);
-            Endian.LITTLE.putInt(message, MAP, map);
-            return message;
-        }
-
-        public static @Nullable SetCurrentMap decode(byte[] buffer, int offset, int length) {
-            return length < BYTES ? null : new SetCurrentMap(Endian.LITTLE.getInt(buffer, offset + MAP));
         }
     }
 
@@ -254,28 +215,6 @@ public final class CmapMessages {
             int start = offset + VALUE;
             byte[] value = room == 0 ? NOTHING : Arrays.copyOfRange(buffer, start, start + (int) bytes);
             return new GetResponse(error, bytes, Endian.getU8(buffer, offset + TYPE), value, room);
-        }
-    }
-
-    /** The response to iteration initialize, track add or track delete, 32 bytes: handle u64 @24. */
-    public record HandleResponse(int id, int error, long handle) implements IpcMessage {
-        private static final int BYTES = 32;
-        private static final int HANDLE = 24;
-
-        @Override
-        public byte[] encode() {
-            byte[] message = IpcMessageHeader.response(id, BYTES, error);
-            Endian.LITTLE.putLong(message, HANDLE, handle);
-            return message;
-        }
-
-        public static @Nullable HandleResponse decode(byte[] buffer, int offset, int length) {
-            return length < BYTES
-                    ? null
-                    : new HandleResponse(
-                            IpcMessageHeader.id(buffer, offset),
-                            IpcMessageHeader.error(buffer, offset),
-                            Endian.LITTLE.getLong(buffer, offset + HANDLE));
         }
     }
 

@@ -9,6 +9,14 @@ import org.quorate.base.wire.Endian;
 public final class CpgDataMessages {
     private CpgDataMessages() {}
 
+    private static int payloadLengthAt(int field, int headerBytes, byte[] buffer, int offset, int length) {
+        if (length < headerBytes) {
+            return -1;
+        }
+        int payload = Endian.LITTLE.getInt(buffer, offset + field);
+        return payload < 0 || payload > length - headerBytes ? -1 : payload;
+    }
+
     /**
      * The multicast request, which has no response, 40+n bytes.
      *
@@ -29,11 +37,7 @@ public final class CpgDataMessages {
 
         /** Returns the length of the payload, or -1 if the message is too short for it. */
         public static int payloadLength(byte[] buffer, int offset, int length) {
-            if (length < PAYLOAD) {
-                return -1;
-            }
-            int payload = Endian.LITTLE.getInt(buffer, offset + LENGTH);
-            return payload < 0 || payload > length - PAYLOAD ? -1 : payload;
+            return payloadLengthAt(LENGTH, PAYLOAD, buffer, offset, length);
         }
 
         public static int guarantee(byte[] buffer, int offset) {
@@ -85,11 +89,7 @@ public final class CpgDataMessages {
 
         /** Returns the length of the payload, or -1 if the message is too short for it. */
         public static int payloadLength(byte[] buffer, int offset, int length) {
-            if (length < PAYLOAD) {
-                return -1;
-            }
-            int payload = Endian.LITTLE.getInt(buffer, offset + LENGTH);
-            return payload < 0 || payload > length - PAYLOAD ? -1 : payload;
+            return payloadLengthAt(LENGTH, PAYLOAD, buffer, offset, length);
         }
 
         public static int totalLength(byte[] buffer, int offset) {
@@ -150,11 +150,7 @@ public final class CpgDataMessages {
 
         /** Returns the length of the payload, or -1 if the event is too short for it. */
         public static int payloadLength(byte[] buffer, int offset, int length) {
-            if (length < PAYLOAD) {
-                return -1;
-            }
-            int payload = Endian.LITTLE.getInt(buffer, offset + LENGTH);
-            return payload < 0 || payload > length - PAYLOAD ? -1 : payload;
+            return payloadLengthAt(LENGTH, PAYLOAD, buffer, offset, length);
         }
 
         public static int nodeId(byte[] buffer, int offset) {
@@ -211,11 +207,7 @@ public final class CpgDataMessages {
 
         /** Returns the length of the payload, or -1 if the event is too short for it. */
         public static int payloadLength(byte[] buffer, int offset, int length) {
-            if (length < PAYLOAD) {
-                return -1;
-            }
-            int payload = Endian.LITTLE.getInt(buffer, offset + LENGTH);
-            return payload < 0 || payload > length - PAYLOAD ? -1 : payload;
+            return payloadLengthAt(LENGTH, PAYLOAD, buffer, offset, length);
         }
 
         public static int totalLength(byte[] buffer, int offset) {

@@ -89,13 +89,6 @@ public final class CpgMessages {
             Endian.LITTLE.putInt(message, PID, pid);
             return message;
         }
-
-        public static @Nullable Leave decode(byte[] buffer, int offset, int length) {
-            return length < BYTES
-                    ? null
-                    : new Leave(
-                            IpcFieldCodec.group(buffer, offset + GROUP), Endian.LITTLE.getInt(buffer, offset + PID));
-        }
     }
 
     /** The request for a group's members, 152 bytes: group @16. */
@@ -139,26 +132,6 @@ public final class CpgMessages {
                     ? null
                     : new IterationInitialize(
                             Endian.LITTLE.getInt(buffer, offset + TYPE), IpcFieldCodec.group(buffer, offset + GROUP));
-        }
-    }
-
-    /** The request for iteration next, iteration finalize or zero-copy execute, 24 bytes: handle u64 @16. */
-    public record HandleRequest(int id, long handle) implements IpcMessage {
-        private static final int BYTES = 24;
-        private static final int HANDLE = 16;
-
-        @Override
-        public byte[] encode() {
-            byte[] message = IpcMessageHeader.request(id, BYTES);
-            Endian.LITTLE.putLong(message, HANDLE, handle);
-            return message;
-        }
-
-        public static @Nullable HandleRequest decode(byte[] buffer, int offset, int length) {
-            return length < BYTES
-                    ? null
-                    : new HandleRequest(
-                            IpcMessageHeader.id(buffer, offset), Endian.LITTLE.getLong(buffer, offset + HANDLE));
         }
     }
 
@@ -268,46 +241,6 @@ public final class CpgMessages {
             }
             return new MembershipResponse(
                     IpcMessageHeader.error(buffer, offset), Member.list(buffer, offset + MEMBERS, count));
-        }
-    }
-
-    /** The response with the local node ID, 32 bytes: node u32 @24. */
-    public record LocalGetResponse(int error, int nodeId) implements IpcMessage {
-        private static final int BYTES = 32;
-        private static final int NODE = 24;
-
-        @Override
-        public byte[] encode() {
-            byte[] message = IpcMessageHeader.response(LOCAL_GET_RESPONSE, BYTES, error);
-            Endian.LITTLE.putInt(message, NODE, nodeId);
-            return message;
-        }
-
-        public static @Nullable LocalGetResponse decode(byte[] buffer, int offset, int length) {
-            return length < BYTES
-                    ? null
-                    : new LocalGetResponse(
-                            IpcMessageHeader.error(buffer, offset), Endian.LITTLE.getInt(buffer, offset + NODE));
-        }
-    }
-
-    /** The response to the start of an iteration, 32 bytes: handle u64 @24. */
-    public record IterationInitializeResponse(int error, long handle) implements IpcMessage {
-        private static final int BYTES = 32;
-        private static final int HANDLE = 24;
-
-        @Override
-        public byte[] encode() {
-            byte[] message = IpcMessageHeader.response(ITERATION_INITIALIZE_RESPONSE, BYTES, error);
-            Endian.LITTLE.putLong(message, HANDLE, handle);
-            return message;
-        }
-
-        public static @Nullable IterationInitializeResponse decode(byte[] buffer, int offset, int length) {
-            return length < BYTES
-                    ? null
-                    : new IterationInitializeResponse(
-                            IpcMessageHeader.error(buffer, offset), Endian.LITTLE.getLong(buffer, offset + HANDLE));
         }
     }
 

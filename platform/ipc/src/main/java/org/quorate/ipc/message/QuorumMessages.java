@@ -23,52 +23,6 @@ public final class QuorumMessages {
     private QuorumMessages() {}
 
     /**
-     * The request to start tracking or to select a model (id 4), 24 bytes: u32 @16.
-     *
-     * @param number the flags of {@code TrackFlags}, or the model, 0 or 1
-     */
-    public record NumberRequest(int id, int number) implements IpcMessage {
-        private static final int BYTES = 24;
-        private static final int NUMBER = 16;
-
-        @Override
-        public byte[] encode() {
-            byte[] message = IpcMessageHeader.request(id, BYTES);
-            Endian.LITTLE.putInt(message, NUMBER, number);
-            return message;
-        }
-
-        public static @Nullable NumberRequest decode(byte[] buffer, int offset, int length) {
-            return length < BYTES
-                    ? null
-                    : new NumberRequest(
-                            IpcMessageHeader.id(buffer, offset), Endian.LITTLE.getInt(buffer, offset + NUMBER));
-        }
-    }
-
-    /** The response with the quorate flag (id 0) or the quorum type (ids 4 and 5), 32 bytes: u32 @24. */
-    public record NumberResponse(int id, int error, int number) implements IpcMessage {
-        private static final int BYTES = 32;
-        private static final int NUMBER = 24;
-
-        @Override
-        public byte[] encode() {
-            byte[] message = IpcMessageHeader.response(id, BYTES, error);
-            Endian.LITTLE.putInt(message, NUMBER, number);
-            return message;
-        }
-
-        public static @Nullable NumberResponse decode(byte[] buffer, int offset, int length) {
-            return length < BYTES
-                    ? null
-                    : new NumberResponse(
-                            IpcMessageHeader.id(buffer, offset),
-                            IpcMessageHeader.error(buffer, offset),
-                            Endian.LITTLE.getInt(buffer, offset + NUMBER));
-        }
-    }
-
-    /**
      * The only event of model 0, 48+4n bytes.
      *
      * <pre>
@@ -93,20 +47,6 @@ public final class QuorumMessages {
             Endian.LITTLE.putInt(message, COUNT, view.length);
             IpcFieldCodec.putInts(message, VIEW, view);
             return message;
-        }
-
-        public static @Nullable NotificationV0 decode(byte[] buffer, int offset, int length) {
-            if (length < BASE) {
-                return null;
-            }
-            int count = Endian.LITTLE.getInt(buffer, offset + COUNT);
-            if (!IpcFieldCodec.fits(count, Integer.BYTES, VIEW, length)) {
-                return null;
-            }
-            return new NotificationV0(
-                    Endian.LITTLE.getInt(buffer, offset + QUORATE) != 0,
-                    Endian.LITTLE.getLong(buffer, offset + RING_SEQUENCE),
-                    IpcFieldCodec.ints(buffer, offset + VIEW, count));
         }
     }
 
@@ -184,27 +124,6 @@ public final class QuorumMessages {
             System.arraycopy(left, 0, all, members.length + joined.length, left.length);
             IpcFieldCodec.putInts(message, LISTS, all);
             return message;
-        }
-
-        public static @Nullable NodeListV1 decode(byte[] buffer, int offset, int length) {
-            if (length < BASE) {
-                return null;
-            }
-            int m = Endian.LITTLE.getInt(buffer, offset + MEMBERS);
-            int j = Endian.LITTLE.getInt(buffer, offset + JOINED);
-            int l = Endian.LITTLE.getInt(buffer, offset + LEFT);
-            if (!IpcFieldCodec.fits(m, Integer.BYTES, LISTS, length)
-                    || !IpcFieldCodec.fits(j, Integer.BYTES, LISTS, length)
-                    || !IpcFieldCodec.fits(l, Integer.BYTES, LISTS, length)
-                    || !IpcFieldCodec.fits(m + j + l, Integer.BYTES, LISTS, length)) {
-                return null;
-            }
-            int at = offset + LISTS;
-            return new NodeListV1(
-                    IpcFieldCodec.ring(buffer, offset + RING),
-                    IpcFieldCodec.ints(buffer, at, m),
-                    IpcFieldCodec.ints(buffer, at + Integer.BYTES * m, j),
-                    IpcFieldCodec.ints(buffer, at + Integer.BYTES * (m + j), l));
         }
     }
 }

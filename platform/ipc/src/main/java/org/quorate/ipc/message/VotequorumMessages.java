@@ -32,26 +32,6 @@ public final class VotequorumMessages {
 
     private VotequorumMessages() {}
 
-    /** The request for get info (with a node ID) or set expected votes (with the votes), 24 bytes: u32 @16. */
-    public record NumberRequest(int id, int number) implements IpcMessage {
-        private static final int BYTES = 24;
-        private static final int NUMBER = 16;
-
-        @Override
-        public byte[] encode() {
-            byte[] message = IpcMessageHeader.request(id, BYTES);
-            Endian.LITTLE.putInt(message, NUMBER, number);
-            return message;
-        }
-
-        public static @Nullable NumberRequest decode(byte[] buffer, int offset, int length) {
-            return length < BYTES
-                    ? null
-                    : new NumberRequest(
-                            IpcMessageHeader.id(buffer, offset), Endian.LITTLE.getInt(buffer, offset + NUMBER));
-        }
-    }
-
     /** The request to set a node's votes, 24 bytes: votes u32 @16, node id u32 @20. */
     public record SetVotes(int votes, int nodeId) implements IpcMessage {
         private static final int BYTES = 24;

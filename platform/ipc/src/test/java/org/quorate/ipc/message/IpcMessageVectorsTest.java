@@ -47,7 +47,7 @@ class IpcMessageVectorsTest {
                 "quorum/req-02",
                 "quorum/req-03",
                 "votequorum/req-04")) {
-            all.put(plain, HeaderOnlyRequest::decode);
+            all.put(plain, OutgoingMessageDecoders::headerOnlyRequest);
         }
         for (String plain : List.of(
                 "cfg/res-02",
@@ -71,59 +71,59 @@ class IpcMessageVectorsTest {
                 "quorum/res-01",
                 "quorum/res-02",
                 "votequorum/res-00")) {
-            all.put(plain, HeaderOnlyResponse::decode);
+            all.put(plain, OutgoingMessageDecoders::headerOnlyResponse);
         }
         for (String number : List.of("cfg/req-03", "cfg/req-04", "cfg/req-05", "cfg/req-10")) {
-            all.put(number, CfgMessages.NumberRequest::decode);
+            all.put(number, NumberRequest::decode);
         }
         all.put("cfg/req-02", CfgMessages.KillNode::decode);
         all.put("cfg/req-09", CfgMessages.NodeStatusGet::decode);
-        all.put("cfg/res-00", CfgMessages.RingStatusResponse::decode);
+        all.put("cfg/res-00", OutgoingMessageDecoders::ringStatus);
         all.put("cfg/res-11", CfgMessages.NodeAddressesResponse::decode);
-        all.put("cfg/res-12", CfgMessages.LocalGetResponse::decode);
+        all.put("cfg/res-12", NumberResponse::decode);
         all.put("cfg/res-16", NodeStatusResponse::decode);
-        all.put("cfg/evt-10", CfgMessages.TestShutdown::decode);
+        all.put("cfg/evt-10", OutgoingMessageDecoders::testShutdown);
         all.put("cmap/req-00", CmapMessages.Set::decode);
         all.put("cmap/req-01", CmapMessages.KeyRequest::decode);
         all.put("cmap/req-02", CmapMessages.Get::decode);
         all.put("cmap/req-03", CmapMessages.Adjust::decode);
         all.put("cmap/req-04", CmapMessages.KeyRequest::decode);
         for (String handle : List.of("cmap/req-05", "cmap/req-06", "cmap/req-08")) {
-            all.put(handle, CmapMessages.HandleRequest::decode);
+            all.put(handle, HandleRequest::decode);
         }
         all.put("cmap/req-07", CmapMessages.TrackAdd::decode);
-        all.put("cmap/req-09", CmapMessages.SetCurrentMap::decode);
+        all.put("cmap/req-09", NumberRequest::decode);
         all.put("cmap/res-02", CmapMessages.GetResponse::decode);
         for (String handle : List.of("cmap/res-04", "cmap/res-07", "cmap/res-08")) {
-            all.put(handle, CmapMessages.HandleResponse::decode);
+            all.put(handle, HandleResponse::decode);
         }
         all.put("cmap/res-05", CmapMessages.IterationNextResponse::decode);
         all.put("cmap/evt-09", CmapMessages.Notify::decode);
         all.put("cpg/req-00", CpgMessages.Join::decode);
-        all.put("cpg/req-01", CpgMessages.Leave::decode);
+        all.put("cpg/req-01", OutgoingMessageDecoders::leave);
         all.put("cpg/req-03", CpgMessages.MembershipGet::decode);
         all.put("cpg/req-05", CpgMessages.IterationInitialize::decode);
         for (String handle : List.of("cpg/req-06", "cpg/req-07", "cpg/req-11")) {
-            all.put(handle, CpgMessages.HandleRequest::decode);
+            all.put(handle, HandleRequest::decode);
         }
         all.put("cpg/req-09", CpgMessages.ZeroCopyAllocate::decode);
         all.put("cpg/req-10", CpgMessages.ZeroCopyFree::decode);
         all.put("cpg/res-03", CpgMessages.MembershipResponse::decode);
-        all.put("cpg/res-07", CpgMessages.LocalGetResponse::decode);
-        all.put("cpg/res-09", CpgMessages.IterationInitializeResponse::decode);
+        all.put("cpg/res-07", NumberResponse::decode);
+        all.put("cpg/res-09", HandleResponse::decode);
         all.put("cpg/res-10", CpgMessages.IterationNextResponse::decode);
         all.put("cpg/evt-04", CpgMessages.ConfigurationChange::decode);
         all.put("cpg/evt-13", CpgMessages.TotemConfiguration::decode);
-        all.put("quorum/req-01", QuorumMessages.NumberRequest::decode);
-        all.put("quorum/req-04", QuorumMessages.NumberRequest::decode);
+        all.put("quorum/req-01", NumberRequest::decode);
+        all.put("quorum/req-04", NumberRequest::decode);
         for (String number : List.of("quorum/res-00", "quorum/res-04", "quorum/res-05")) {
-            all.put(number, QuorumMessages.NumberResponse::decode);
+            all.put(number, NumberResponse::decode);
         }
-        all.put("quorum/evt-03", QuorumMessages.NotificationV0::decode);
+        all.put("quorum/evt-03", OutgoingMessageDecoders::notificationV0);
         all.put("quorum/evt-06", QuorumMessages.QuorumV1::decode);
-        all.put("quorum/evt-07", QuorumMessages.NodeListV1::decode);
-        all.put("votequorum/req-00", VotequorumMessages.NumberRequest::decode);
-        all.put("votequorum/req-01", VotequorumMessages.NumberRequest::decode);
+        all.put("quorum/evt-07", OutgoingMessageDecoders::nodeListV1);
+        all.put("votequorum/req-00", NumberRequest::decode);
+        all.put("votequorum/req-01", NumberRequest::decode);
         all.put("votequorum/req-02", VotequorumMessages.SetVotes::decode);
         all.put("votequorum/req-03", VotequorumMessages.TrackStart::decode);
         all.put("votequorum/req-05", VotequorumMessages.DeviceRequest::decode);

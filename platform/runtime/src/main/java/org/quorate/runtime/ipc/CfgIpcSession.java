@@ -12,6 +12,8 @@ import org.quorate.config.Transport;
 import org.quorate.ipc.libqb.ClientConnection;
 import org.quorate.ipc.message.CfgMessages;
 import org.quorate.ipc.message.NodeStatusResponse;
+import org.quorate.ipc.message.NumberRequest;
+import org.quorate.ipc.message.NumberResponse;
 import org.quorate.knet.HostStatus;
 import org.quorate.knet.LinkStatus;
 import org.quorate.services.cfg.CfgConnection;
@@ -39,7 +41,7 @@ final class CfgIpcSession extends ServiceIpcSession implements CfgListener {
             case CfgMessages.RING_REENABLE -> reply(CfgMessages.RING_REENABLE_RESPONSE, StatusCode.NOT_SUPPORTED);
             case CfgMessages.KILL_NODE -> onKill(CfgMessages.KillNode.decode(buffer, offset, length));
             case CfgMessages.LOCAL_GET ->
-                reply(new CfgMessages.LocalGetResponse(StatusCode.OK.number(), cfg.localGet()));
+                reply(new NumberResponse(CfgMessages.LOCAL_GET_RESPONSE, StatusCode.OK.number(), cfg.localGet()));
             case CfgMessages.RELOAD -> cfg.reload(replier(CfgMessages.RELOAD_RESPONSE));
             case CfgMessages.REOPEN_LOG_FILES -> {
                 cfg.reopenLogFiles();
@@ -48,11 +50,11 @@ final class CfgIpcSession extends ServiceIpcSession implements CfgListener {
             case CfgMessages.NODE_STATUS_GET -> onNodeStatus(CfgMessages.NodeStatusGet.decode(buffer, offset, length));
             case CfgMessages.TRACK_START -> reply(CfgMessages.TRACK_START_RESPONSE, cfg.trackStart(client));
             case CfgMessages.TRACK_STOP -> reply(CfgMessages.TRACK_STOP_RESPONSE, cfg.trackStop(client));
-            default -> onNumber(id, CfgMessages.NumberRequest.decode(buffer, offset, length));
+            default -> onNumber(id, NumberRequest.decode(buffer, offset, length));
         }
     }
 
-    private void onNumber(int id, CfgMessages.@Nullable NumberRequest request) {
+    private void onNumber(int id, @Nullable NumberRequest request) {
         if (request == null) {
             refuse(id, StatusCode.INVALID_PARAM);
             return;

@@ -11,7 +11,10 @@ import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.ipc.libqb.ClientConnection;
 import org.quorate.ipc.message.CmapMessages;
+import org.quorate.ipc.message.HandleRequest;
+import org.quorate.ipc.message.HandleResponse;
 import org.quorate.ipc.message.IpcMessage;
+import org.quorate.ipc.message.NumberRequest;
 import org.quorate.services.framework.ServiceId;
 
 /**
@@ -73,9 +76,8 @@ final class CmapIpcSession extends ServiceIpcSession {
             case CmapMessages.GET -> onGet(CmapMessages.Get.decode(buffer, offset, length));
             case CmapMessages.ADJUST -> onAdjust(CmapMessages.Adjust.decode(buffer, offset, length));
             case CmapMessages.TRACK_ADD -> onTrackAdd(CmapMessages.TrackAdd.decode(buffer, offset, length));
-            case CmapMessages.SET_CURRENT_MAP ->
-                onSetCurrentMap(CmapMessages.SetCurrentMap.decode(buffer, offset, length));
-            default -> onHandle(id, CmapMessages.HandleRequest.decode(buffer, offset, length));
+            case CmapMessages.SET_CURRENT_MAP -> onSetCurrentMap(NumberRequest.decode(buffer, offset, length));
+            default -> onHandle(id, HandleRequest.decode(buffer, offset, length));
         }
     }
 
@@ -123,15 +125,13 @@ final class CmapIpcSession extends ServiceIpcSession {
         } else if (id == CmapMessages.DELETE) {
             reply(CmapMessages.DELETE, statistics ? readOnly(request.key()) : delete(request.key()));
         } else if (iterations.isFull()) {
-            reply(new CmapMessages.HandleResponse(
-                    CmapMessages.ITERATION_INITIALIZE_RESPONSE, StatusCode.NO_RESOURCES.number(), 0));
+            reply(new HandleResponse(CmapMessages.ITERATION_INITIALIZE_RESPONSE, StatusCode.NO_RESOURCES.number(), 0));
         } else {
             SortedMap<String, CmapValue> found = statistics
                     ? access().statistics(request.key())
                     : services().cmap().iterate(request.key());
             long handle = iterations.add(found.entrySet().iterator());
-            reply(new CmapMessages.HandleResponse(
-                    CmapMessages.ITERATION_INITIALIZE_RESPONSE, StatusCode.OK.number(), handle));
+            reply(new HandleResponse(CmapMessages.ITERATION_INITIALIZE_RESPONSE, StatusCode.OK.number(), handle));
         }
     }
 
@@ -182,7 +182,7 @@ final class CmapIpcSession extends ServiceIpcSession {
 
     // ---- iterations
 
-    private void onHandle(int id, CmapMessages.@Nullable HandleRequest request) {
+    private void onHandle(int id, @Nullable HandleRequest request) {
         if (request == null) {
             refuse(id, StatusCode.INVALID_PARAM);
             return;
@@ -221,7 +221,7 @@ final class CmapIpcSession extends ServiceIpcSession {
     private void onTrackAdd(CmapMessages.@Nullable TrackAdd request) {
         StatusCode status = request == null ? StatusCode.INVALID_PARAM : trackStatus(request);
         long handle = request == null || status != StatusCode.OK ? 0 : track(request);
-        reply(new CmapMessages.HandleResponse(CmapMessages.TRACK_ADD_RESPONSE, status.number(), handle));
+        reply(new HandleResponse(CmapMessages.TRACK_ADD_RESPONSE, status.number(), handle));
     }
 
     private StatusCode trackStatus(CmapMessages.TrackAdd request) {
@@ -301,7 +301,7 @@ final class CmapIpcSession extends ServiceIpcSession {
         if (tracked != null) {
             tracked.stop.run();
         }
-        reply(new CmapMessages.HandleResponse(
+        reply(new HandleResponse(
                 CmapMessages.TRACK_DELETE_RESPONSE,
                 (tracked == null ? StatusCode.BAD_HANDLE : StatusCode.OK).number(),
                 tracked == null ? 0 : tracked.instance));
@@ -309,16 +309,16 @@ final class CmapIpcSession extends ServiceIpcSession {
 
     // ---- the map
 
-    private void onSetCurrentMap(CmapMessages.@Nullable SetCurrentMap request) {
+    private void onSetCurrentMap(@Nullable NumberRequest request) {
         StatusCode status;
         if (request == null) {
             status = StatusCode.INVALID_PARAM;
-        } else if (request.map() != CONFIGURATION_MAP && request.map() != STATISTICS_MAP) {
+        } else if (request.number() != CONFIGURATION_MAP && request.number() != STATISTICS_MAP) {
             status = StatusCode.NOT_EXIST;
         } else if (!iterations.isEmpty() || !trackings.isEmpty()) {
             status = StatusCode.BUSY;
         } else {
-            statistics = request.map() == STATISTICS_MAP;
+            statistics = request.number() == STATISTICS_MAP;
             status = StatusCode.OK;
         }
         reply(CmapMessages.SET_CURRENT_MAP_RESPONSE, status);

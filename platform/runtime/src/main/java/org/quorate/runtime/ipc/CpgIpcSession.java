@@ -9,7 +9,10 @@ import org.quorate.base.log.LogSubsystem;
 import org.quorate.ipc.libqb.ClientConnection;
 import org.quorate.ipc.message.CpgDataMessages;
 import org.quorate.ipc.message.CpgMessages;
+import org.quorate.ipc.message.HandleRequest;
+import org.quorate.ipc.message.HandleResponse;
 import org.quorate.ipc.message.HeaderOnlyResponse;
+import org.quorate.ipc.message.NumberResponse;
 import org.quorate.services.cpg.CpgConnection;
 import org.quorate.services.cpg.CpgIteration;
 import org.quorate.services.cpg.CpgListener;
@@ -60,9 +63,7 @@ final class CpgIpcSession extends ServiceIpcSession implements CpgListener {
                         CpgMessages.ZERO_COPY_FREE_RESPONSE,
                         onFree(CpgMessages.ZeroCopyFree.decode(buffer, offset, length)));
             case CpgMessages.ZERO_COPY_EXECUTE ->
-                answer(
-                        CpgMessages.ZERO_COPY_EXECUTE_RESPONSE,
-                        onExecute(CpgMessages.HandleRequest.decode(buffer, offset, length)));
+                answer(CpgMessages.ZERO_COPY_EXECUTE_RESPONSE, onExecute(HandleRequest.decode(buffer, offset, length)));
             case CpgMessages.JOIN -> {
                 if (mayJoin(CpgMessages.Join.decode(buffer, offset, length))) {
                     super.take(id, buffer, offset, length);
@@ -134,7 +135,7 @@ final class CpgIpcSession extends ServiceIpcSession implements CpgListener {
         return exception.status();
     }
 
-    private StatusCode onExecute(CpgMessages.@Nullable HandleRequest request) {
+    private StatusCode onExecute(@Nullable HandleRequest request) {
         if (request == null) {
             return StatusCode.INVALID_PARAM;
         }
@@ -185,13 +186,11 @@ final class CpgIpcSession extends ServiceIpcSession implements CpgListener {
             case CpgMessages.MEMBERSHIP_GET ->
                 onMembershipGet(CpgMessages.MembershipGet.decode(buffer, offset, length));
             case CpgMessages.LOCAL_GET ->
-                reply(new CpgMessages.LocalGetResponse(StatusCode.OK.number(), cpg.localGet()));
+                reply(new NumberResponse(CpgMessages.LOCAL_GET_RESPONSE, StatusCode.OK.number(), cpg.localGet()));
             case CpgMessages.ITERATION_INITIALIZE ->
                 onIterationInitialize(CpgMessages.IterationInitialize.decode(buffer, offset, length));
-            case CpgMessages.ITERATION_NEXT ->
-                onIterationNext(CpgMessages.HandleRequest.decode(buffer, offset, length));
-            case CpgMessages.ITERATION_FINALIZE ->
-                onIterationFinalize(CpgMessages.HandleRequest.decode(buffer, offset, length));
+            case CpgMessages.ITERATION_NEXT -> onIterationNext(HandleRequest.decode(buffer, offset, length));
+            case CpgMessages.ITERATION_FINALIZE -> onIterationFinalize(HandleRequest.decode(buffer, offset, length));
             case CpgMessages.FINALIZE -> reply(CpgMessages.FINALIZE_RESPONSE, cpg.finalizeConnection(client));
             default -> throw new IllegalArgumentException("the request gate should have rejected cpg function " + id);
         }
@@ -274,18 +273,18 @@ final class CpgIpcSession extends ServiceIpcSession implements CpgListener {
                 && request.type() <= CpgIteration.ALL
                 && (request.type() != CpgIteration.ONE_GROUP || request.group() != null);
         if (request == null || !valid) {
-            reply(new CpgMessages.IterationInitializeResponse(StatusCode.INVALID_PARAM.number(), 0));
+            reply(new HandleResponse(CpgMessages.ITERATION_INITIALIZE_RESPONSE, StatusCode.INVALID_PARAM.number(), 0));
         } else if (iterations.isFull()) {
-            reply(new CpgMessages.IterationInitializeResponse(StatusCode.NO_RESOURCES.number(), 0));
+            reply(new HandleResponse(CpgMessages.ITERATION_INITIALIZE_RESPONSE, StatusCode.NO_RESOURCES.number(), 0));
         } else {
             byte[] group = request.group();
             GroupName name = request.type() != CpgIteration.ONE_GROUP || group == null ? null : GroupName.of(group);
             long handle = iterations.add(cpg.iterate(request.type(), name));
-            reply(new CpgMessages.IterationInitializeResponse(StatusCode.OK.number(), handle));
+            reply(new HandleResponse(CpgMessages.ITERATION_INITIALIZE_RESPONSE, StatusCode.OK.number(), handle));
         }
     }
 
-    private void onIterationNext(CpgMessages.@Nullable HandleRequest request) {
+    private void onIterationNext(@Nullable HandleRequest request) {
         CpgIteration iteration = request == null ? null : iterations.get(request.handle());
         CpgProcess entry = iteration == null ? null : iteration.next();
         StatusCode status =
@@ -297,7 +296,7 @@ final class CpgIpcSession extends ServiceIpcSession implements CpgListener {
                                 status.number(), entry.group().toBytes(), entry.nodeId(), entry.pid()));
     }
 
-    private void onIterationFinalize(CpgMessages.@Nullable HandleRequest request) {
+    private void onIterationFinalize(@Nullable HandleRequest request) {
         boolean known = request != null && iterations.remove(request.handle()) != null;
         reply(CpgMessages.ITERATION_FINALIZE_RESPONSE, known ? StatusCode.OK : StatusCode.LIBRARY);
     }

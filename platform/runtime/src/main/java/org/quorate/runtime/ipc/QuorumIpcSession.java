@@ -3,6 +3,8 @@ package org.quorate.runtime.ipc;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
 import org.quorate.ipc.libqb.ClientConnection;
+import org.quorate.ipc.message.NumberRequest;
+import org.quorate.ipc.message.NumberResponse;
 import org.quorate.ipc.message.QuorumMessages;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.services.quorum.QuorumListener;
@@ -24,21 +26,19 @@ final class QuorumIpcSession extends ServiceIpcSession implements QuorumListener
     void handle(int id, byte[] buffer, int offset, int length) {
         switch (id) {
             case QuorumMessages.GET_QUORATE ->
-                reply(new QuorumMessages.NumberResponse(id, StatusCode.OK.number(), quorum.isQuorate() ? 1 : 0));
+                reply(new NumberResponse(id, StatusCode.OK.number(), quorum.isQuorate() ? 1 : 0));
             case QuorumMessages.TRACK_STOP -> reply(id, quorum.trackStop(client));
             case QuorumMessages.GET_TYPE ->
-                reply(new QuorumMessages.NumberResponse(
-                        QuorumMessages.GET_TYPE_RESPONSE, StatusCode.OK.number(), quorum.type()));
+                reply(new NumberResponse(QuorumMessages.GET_TYPE_RESPONSE, StatusCode.OK.number(), quorum.type()));
             default -> {
-                QuorumMessages.NumberRequest request = QuorumMessages.NumberRequest.decode(buffer, offset, length);
+                NumberRequest request = NumberRequest.decode(buffer, offset, length);
                 if (request == null) {
                     refuse(id, StatusCode.INVALID_PARAM);
                 } else if (id == QuorumMessages.TRACK_START) {
                     reply(id, quorum.trackStart(client, request.number()));
                 } else {
                     StatusCode status = quorum.setModel(client, request.number());
-                    reply(new QuorumMessages.NumberResponse(
-                            QuorumMessages.MODEL_GET_TYPE_RESPONSE, status.number(), quorum.type()));
+                    reply(new NumberResponse(QuorumMessages.MODEL_GET_TYPE_RESPONSE, status.number(), quorum.type()));
                 }
             }
         }

@@ -7,6 +7,7 @@ import org.quorate.base.StatusCode;
 import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.ipc.libqb.ClientConnection;
+import org.quorate.ipc.message.NumberRequest;
 import org.quorate.ipc.message.VotequorumMessages;
 import org.quorate.posix.local.PeerCredentials;
 import org.quorate.runtime.ClientProcess;
@@ -29,7 +30,7 @@ final class VotequorumIpcSession extends ServiceIpcSession implements Votequorum
     void handle(int id, byte[] buffer, int offset, int length) {
         switch (id) {
             case VotequorumMessages.GET_INFO, VotequorumMessages.SET_EXPECTED ->
-                onNumber(id, VotequorumMessages.NumberRequest.decode(buffer, offset, length));
+                onNumber(id, NumberRequest.decode(buffer, offset, length));
             case VotequorumMessages.SET_VOTES -> onSetVotes(VotequorumMessages.SetVotes.decode(buffer, offset, length));
             case VotequorumMessages.TRACK_START ->
                 onTrackStart(VotequorumMessages.TrackStart.decode(buffer, offset, length));
@@ -38,7 +39,7 @@ final class VotequorumIpcSession extends ServiceIpcSession implements Votequorum
         }
     }
 
-    private void onNumber(int id, VotequorumMessages.@Nullable NumberRequest request) {
+    private void onNumber(int id, @Nullable NumberRequest request) {
         if (request == null) {
             malformed();
         } else if (id == VotequorumMessages.SET_EXPECTED) {

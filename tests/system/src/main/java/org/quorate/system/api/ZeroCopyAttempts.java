@@ -6,6 +6,7 @@ import java.util.Arrays;
 import org.quorate.base.StatusCode;
 import org.quorate.ipc.libqb.IpcClient;
 import org.quorate.ipc.message.CpgMessages;
+import org.quorate.ipc.message.HandleRequest;
 import org.quorate.ipc.message.IpcMessage;
 import org.quorate.ipc.message.IpcMessageHeader;
 
@@ -40,11 +41,10 @@ public final class ZeroCopyAttempts {
             ask("a symbolic link", new CpgMessages.ZeroCopyAllocate(FILE_BYTES, symbolic.toString()));
             ask("more than there is", new CpgMessages.ZeroCopyAllocate(1L << 40, own.toString()));
             ask("no name any more", new CpgMessages.ZeroCopyAllocate(FILE_BYTES, own.toString()));
-            ask("a multicast from nowhere", new CpgMessages.HandleRequest(CpgMessages.ZERO_COPY_EXECUTE, NO_BUFFER));
+            ask("a multicast from nowhere", new HandleRequest(CpgMessages.ZERO_COPY_EXECUTE, NO_BUFFER));
             ask("freeing nothing", new CpgMessages.ZeroCopyFree(FILE_BYTES, NO_BUFFER));
             for (int id = CpgMessages.ZERO_COPY_ALLOCATE; id <= CpgMessages.ZERO_COPY_EXECUTE; id++) {
-                byte[] cut =
-                        Arrays.copyOf(new CpgMessages.HandleRequest(id, 0).encode(), IpcMessageHeader.REQUEST_BYTES);
+                byte[] cut = Arrays.copyOf(new HandleRequest(id, 0).encode(), IpcMessageHeader.REQUEST_BYTES);
                 cut[8] = IpcMessageHeader.REQUEST_BYTES;
                 ask("a request cut short", cut);
             }
