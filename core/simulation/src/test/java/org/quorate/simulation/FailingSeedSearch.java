@@ -11,7 +11,8 @@ import org.quorate.base.RandomSource;
 import org.quorate.simulation.ha.CoroutineThreads;
 import org.quorate.simulation.scenario.DifferentialRun;
 import org.quorate.simulation.scenario.FaultProfile;
-import org.quorate.simulation.scenario.RandomHaScenario;
+import org.quorate.simulation.scenario.RandomClusterScenario;
+import org.quorate.simulation.scenario.RandomHaClusterScenario;
 import org.quorate.simulation.scenario.RandomQdeviceScenario;
 import org.quorate.simulation.scenario.RandomRestartScenario;
 import org.quorate.simulation.scenario.RandomScenario;
@@ -107,15 +108,16 @@ final class FailingSeedSearch {
     }
 
     static Scenario scenario(long seed, RunKind runKind) {
-        Scenario drawn = RandomScenario.withFaults(seed, FAULTS);
+        Scenario drawn = RandomClusterScenario.withFaults(seed, FAULTS);
         return switch (runKind) {
             case SHORT -> drawn;
-            case FILES -> seed % 2 == 0 ? RandomScenario.withFiles(seed, FAULTS) : RandomSickNodeScenario.of(seed);
+            case FILES ->
+                seed % 2 == 0 ? RandomClusterScenario.withFiles(seed, FAULTS) : RandomSickNodeScenario.of(seed);
             case RESTARTS -> RandomRestartScenario.of(seed);
             case DEVICE -> RandomQdeviceScenario.of(seed);
             case WITNESS -> RandomWitnessScenario.of(seed);
-            case HA -> RandomHaScenario.of(seed);
-            case DIFFERENTIAL -> RandomHaScenario.withDefaults(seed);
+            case HA -> RandomHaClusterScenario.of(seed);
+            case DIFFERENTIAL -> RandomHaClusterScenario.withDefaults(seed);
             case LONG ->
                 RandomScenario.of(
                         drawn.setup().withSeed(RandomSource.seeded(seed).nextLong()), FaultProfile.ALL, LONG_NANOS);

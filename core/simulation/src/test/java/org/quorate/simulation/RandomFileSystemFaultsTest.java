@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.simulation.FailingSeedSearch.RunKind;
-import org.quorate.simulation.scenario.RandomScenario;
+import org.quorate.simulation.scenario.RandomClusterScenario;
 import org.quorate.simulation.scenario.Scenario;
 import org.quorate.simulation.scenario.ScenarioParser;
 import org.quorate.simulation.scenario.ScenarioRun;
@@ -109,7 +109,7 @@ class RandomFileSystemFaultsTest {
 
     @Test
     void aSeedGivesTheSameRunAgainAndItsWorkersGetSomethingDone() {
-        Scenario scenario = RandomScenario.withFiles(1, 6);
+        Scenario scenario = RandomClusterScenario.withFiles(1, 6);
         ScenarioRun first = new ScenarioRun(scenario);
         ScenarioRun second = new ScenarioRun(scenario);
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.simulation.FailingSeedSearch.RunKind;
-import org.quorate.simulation.scenario.RandomHaScenario;
+import org.quorate.simulation.scenario.RandomHaClusterScenario;
 import org.quorate.simulation.scenario.Scenario;
 import org.quorate.simulation.scenario.ScenarioParser;
 import org.quorate.simulation.scenario.ScenarioRun;
@@ -37,7 +37,7 @@ final class RandomHaFaultsTest {
 
     @Test
     void threadsDoNotMakeARunDependOnChance() {
-        Scenario scenario = RandomHaScenario.of(1);
+        Scenario scenario = RandomHaClusterScenario.of(1);
 
         assertThat(new ScenarioRun(scenario, new VirtualCoroutineThreads()).run())
                 .isEqualTo(new ScenarioRun(scenario, new VirtualCoroutineThreads()).run());
@@ -46,7 +46,8 @@ final class RandomHaFaultsTest {
     @Test
     void aScriptWithHaReadsBack() throws ScenarioSyntaxException {
         for (long seed = 0; seed < 300; seed++) {
-            assertThat(ScenarioParser.parse(RandomHaScenario.of(seed).text())).isEqualTo(RandomHaScenario.of(seed));
+            assertThat(ScenarioParser.parse(RandomHaClusterScenario.of(seed).text()))
+                    .isEqualTo(RandomHaClusterScenario.of(seed));
         }
     }
 }

@@ -23,38 +23,29 @@ import org.quorate.simulation.scenario.ScenarioAction.NodeVerb;
  */
 public final class RandomHaScenario {
     private static final long MS = 1_000_000;
-    private static final String UNIT = "systemd:web.service";
 
     /** Long enough for a fault to lead to a takeover while it lasts. */
-    private static final int TAKEOVER_MILLIS = 150_000;
+    static final int TAKEOVER_MILLIS = 150_000;
 
-    /** The same with leases and the default failover time. The run goes on anyway while a service is owed. */
-    private static final int PATIENT_TAKEOVER_MILLIS = 105_000;
-
-    /** The same with a short failover time. */
-    private static final int HASTY_TAKEOVER_MILLIS = 40_000;
-
-    /** By then, the managers of either policy have taken charge of the services. */
-    private static final int SETTLED_MILLIS = 45_000;
-
-    private final RandomSource random;
+    final RandomSource random;
 
     /** Draws what coincides with a fault. It is separate, so that the faults of a seed do not depend on it. */
     private final RandomSource coincidences;
 
-    private final ScenarioSetup setup;
-    private final List<HaSetup.Service> services;
+    final ScenarioSetup setup;
+    final List<HaSetup.Service> services;
     private final List<ScenarioStep> steps = new ArrayList<>();
     private final int drainedNode;
     private final boolean isCompared;
-    private final @Nullable RandomLeaseActions leaseActions;
-    private long atMillis;
+    private final boolean isHasty;
+    final @Nullable RandomLeaseActions leaseActions;
+    long atMillis;
     private int victim;
-    private boolean isHasty;
 
-    private RandomHaScenario(ScenarioSetup setup, boolean keepsDefaults) {
+    RandomHaScenario(ScenarioSetup setup, boolean keepsDefaults, boolean isHasty) {
         HaSetup ha = requireNonNull(setup.ha());
         this.setup = setup;
+        this.isHasty = isHasty;
         services = ha.services();
         random = RandomSource.seeded(setup.seed() ^ 0x6861L);
         coincidences = RandomSource.seeded(setup.seed() ^ 0x636fL);
@@ -63,85 +54,6 @@ public final class RandomHaScenario {
         leaseActions = ha.leases() == null
                 ? null
                 : new RandomLeaseActions(setup, ha.leases(), random, this::addAfter, keepsDefaults);
-    }
-
-    /** Generates the scenario of a seed: the cluster, its services, and one or two bursts. Four of five seeds have guards. */
-    public static Scenario of(long seed) {
-        return Math.floorMod(seed, 5) == 0 ? withoutGuards(seed) : withGuards(seed, false);
-    }
-
-    /** Generates a scenario in which the nodes have only locks. */
-    public static Scenario withoutGuards(long seed) {
-        RandomSource random = RandomSource.seeded(seed);
-        ScenarioSetup setup = cluster(seed, UNIT, random);
-        RandomHaScenario drawn =
-                new RandomHaScenario(setup.nodes() == 2 ? setup.withQuorum("two_node: 1") : setup, false);
-        drawn.atMillis = 10_000 + random.nextInt(60_000);
-        return drawn.withBursts(TAKEOVER_MILLIS, random);
-    }
-
-    /** Generates a scenario for a {@link DifferentialRun}, with only guests, guards on all nodes, and no failover time. */
-    public static Scenario withDefaults(long seed) {
-        return withGuards(seed, true);
-    }
-
-    private static Scenario withGuards(long seed, boolean keepsDefaults) {
-        RandomSource random = RandomSource.seeded(keepsDefaults ? ~seed : seed);
-        ScenarioSetup setup = RandomLeaseActions.addGuards(
-                cluster(seed, keepsDefaults ? "vm:103" : UNIT, random), random, keepsDefaults);
-        RandomHaScenario drawn = new RandomHaScenario(setup, keepsDefaults);
-        drawn.isHasty = !keepsDefaults && random.nextInt(2) == 0;
-        requireNonNull(drawn.leaseActions).addConditions(drawn.isHasty);
-        drawn.atMillis = keepsDefaults ? SETTLED_MILLIS + random.nextInt(10_000) : 10_000 + random.nextInt(45_000);
-        return drawn.withBursts(drawn.isHasty ? HASTY_TAKEOVER_MILLIS : PATIENT_TAKEOVER_MILLIS, random);
-    }
-
-    private Scenario withBursts(int takeoverMillis, RandomSource shape) {
-        refuseMigrations();
-        boolean hasEpisode = shape.nextInt(4) == 0 || !setup.nodeLists().isEmpty();
-        if (hasEpisode) {
-            atMillis = Math.max(atMillis, SETTLED_MILLIS);
-            atMillis += new RandomHaEpisodes(setup, random, this::addAfter, takeoverMillis).add(oneOf(services));
-        } else {
-            addBurst();
-        }
-        if (shape.nextInt(2) == 0) {
-            atMillis += hasEpisode ? 0 : shape.nextInt(takeoverMillis);
-            addBurst();
-        }
-        return endAt(atMillis + takeoverMillis, shape.nextInt(3) == 0);
-    }
-
-    /** Makes the second guest unmovable in a third of the runs. It draws from a source of its own, which leaves the other faults alone. */
-    private void refuseMigrations() {
-        if (RandomSource.seeded(setup.seed() ^ 0x6d76L).nextInt(3) == 0) {
-            addAfter(0, new HaScenarioActions.OnService(services.get(1).id(), ServiceVerb.UNMOVABLE));
-        }
-    }
-
-    private static ScenarioSetup cluster(long seed, String thirdService, RandomSource random) {
-        int kind = random.nextInt(20);
-        int nodes = kind < 3 ? 2 : kind < 18 ? 3 : kind - 14;
-        List<HaSetup.Shutdown> policies = List.of(HaSetup.Shutdown.values());
-        String second = thirdService.equals(UNIT) && Math.floorMod(seed, 4) == 1 ? "ct:102" : "vm:102";
-        HaSetup ha = HaSetup.DEFAULT
-                .withShutdown(policies.get(random.nextInt(policies.size())))
-                .with(new HaSetup.Service("vm:101", 1 + random.nextInt(nodes), true))
-                .with(new HaSetup.Service(second, 1 + random.nextInt(nodes), random.nextInt(2) == 0))
-                .with(new HaSetup.Service(thirdService, 1 + random.nextInt(nodes), random.nextInt(3) > 0));
-        ha = random.nextInt(5) == 0 ? ha.withWallClockLocks() : ha;
-        ScenarioSetup setup = ScenarioSetup.DEFAULT.withNodes(nodes);
-        if (nodes > 2 && random.nextInt(30) == 0) {
-            // One more machine waits to be added.
-            List<Integer> listed = IntStream.rangeClosed(1, nodes).boxed().toList();
-            setup = setup.withNodes(nodes + 1).withNodeList(listed, listed);
-        }
-        return setup.withTotem("config_version: 1")
-                // By default the token makes 30 idle rounds after each write, which would be most of the run's cost.
-                .withTotem("seqno_unchanged_const: 1")
-                .withTraffic(TrafficProfile.NONE)
-                .withHa(ha)
-                .withSeed(seed);
     }
 
     /**
@@ -155,7 +67,7 @@ public final class RandomHaScenario {
         if (ha == null || ha.services().isEmpty()) {
             throw new IllegalArgumentException("random HA faults need a service");
         }
-        RandomHaScenario drawn = new RandomHaScenario(setup, false);
+        RandomHaScenario drawn = new RandomHaScenario(setup, false, false);
         for (drawn.atMillis = 45_000; drawn.atMillis * MS < durationNanos; drawn.atMillis += TAKEOVER_MILLIS) {
             drawn.addBurst();
         }
@@ -163,7 +75,7 @@ public final class RandomHaScenario {
     }
 
     /** Faults that have not been cured by then either last, or are repaired. */
-    private Scenario endAt(long millis, boolean isRepaired) {
+    Scenario endAt(long millis, boolean isRepaired) {
         steps.removeIf(step -> step.atNanos() >= millis * MS);
         if (isRepaired) {
             steps.add(new ScenarioStep(millis * MS, new ScenarioAction.Repair()));
@@ -171,7 +83,7 @@ public final class RandomHaScenario {
         return new Scenario(setup, steps, millis * MS);
     }
 
-    private void addBurst() {
+    void addBurst() {
         victim = random.nextInt(2) == 0 ? oneOf(services).nodeId() : anyNode();
         for (int left = 1 + random.nextInt(4); left > 0; left--) {
             if (leaseActions != null && random.nextInt(4) == 0) {
@@ -358,7 +270,7 @@ public final class RandomHaScenario {
         addAfter(span(), cure);
     }
 
-    private void addAfter(int millis, ScenarioAction action) {
+    void addAfter(int millis, ScenarioAction action) {
         steps.add(new ScenarioStep((atMillis + millis) * MS, action));
     }
 
@@ -381,7 +293,7 @@ public final class RandomHaScenario {
         return 1 + random.nextInt(setup.nodes());
     }
 
-    private <T> T oneOf(List<T> choices) {
+    <T> T oneOf(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 }

@@ -6,13 +6,10 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.simulation.SimulatedDisk;
 
-/**
- * Generates a scenario from a seed: a cluster (unless one is given), faults about 2 s apart, and finally the repair.
- */
+/** Generates a scenario for a cluster from a seed: faults about 2 s apart, and finally the repair. */
 public final class RandomScenario {
     private static final long MS = 1_000_000;
-    private static final long START_MILLIS = 8_000;
-    private static final int MOST_NODES = 5;
+    static final long START_MILLIS = 8_000;
     private static final int WORKERS = 2;
 
     private final RandomSource random;
@@ -20,54 +17,10 @@ public final class RandomScenario {
     private final ScenarioSetup setup;
     private final List<ScenarioStep> steps = new ArrayList<>();
 
-    private RandomScenario(RandomSource random, FaultProfile profile, ScenarioSetup setup) {
+    RandomScenario(RandomSource random, FaultProfile profile, ScenarioSetup setup) {
         this.random = random;
         this.profile = profile;
         this.setup = setup;
-    }
-
-    /** Generates a cluster of 2 to 5 nodes and the given number of faults. */
-    public static Scenario withFaults(long seed, int faults) {
-        RandomSource random = RandomSource.seeded(seed);
-        RandomScenario scenario = new RandomScenario(random, FaultProfile.ALL, randomSetup(random));
-        long at = START_MILLIS;
-        for (int i = 0; i < faults; i++) {
-            scenario.addFault(at);
-            at += scenario.gap();
-        }
-        return scenario.repaired(at);
-    }
-
-    /**
-     * Generates a cluster of 2 to 5 nodes with file systems, and the given number of faults of the cluster and of the
-     * file systems.
-     */
-    public static Scenario withFiles(long seed, int faults) {
-        RandomSource random = RandomSource.seeded(seed);
-        RandomScenario scenario = new RandomScenario(random, FaultProfile.FILES, randomFilesSetup(random));
-        long at = START_MILLIS;
-        for (int i = 0; i < faults; i++) {
-            scenario.addFault(at);
-            at += scenario.gap();
-        }
-        return scenario.repaired(at);
-    }
-
-    private static ScenarioSetup randomFilesSetup(RandomSource random) {
-        ScenarioSetup setup = ScenarioSetup.DEFAULT
-                .withNodes(3 + random.nextInt(MOST_NODES - 2))
-                .withTotem("token: 1000")
-                .withTotem("netmtu: 1400");
-        setup = switch (random.nextInt(8)) {
-            case 0 -> setup.withQuorum("wait_for_all: 1");
-            case 1 -> setup.withVotes(1 + random.nextInt(setup.nodes()), random.nextInt(4));
-            case 2 -> withRandomQuorum(setup.withNodes(2 + random.nextInt(MOST_NODES - 1)), random);
-            default -> setup;
-        };
-        setup = setup.withTraffic(random.nextInt(3) == 0 ? TrafficProfile.LIGHT : TrafficProfile.NONE)
-                .withFiles(1 + random.nextInt(3))
-                .withSeed(random.nextLong());
-        return withDetectionOfSeed(setup.withMajorityWrites(setup.seed() % 2 == 0));
     }
 
     /** Generates faults of the given profile for a given cluster and duration, from the seed of the setup. */
@@ -86,56 +39,16 @@ public final class RandomScenario {
         return scenario.repaired(at);
     }
 
-    private static ScenarioSetup randomSetup(RandomSource random) {
-        ScenarioSetup setup = ScenarioSetup.DEFAULT
-                .withNodes(2 + random.nextInt(MOST_NODES - 1))
-                .withLinks(1 + random.nextInt(2))
-                .withTotem("token: 1000")
-                .withTotem("netmtu: 1400");
-        if (random.nextInt(2) == 0) {
-            setup = setup.withCrypto("aes256 sha256");
-        }
-        setup = withRandomQuorum(setup, random);
-        return withDetectionOfSeed(
-                setup.withTraffic(random.nextInt(3) == 0 ? TrafficProfile.LIGHT : TrafficProfile.MIXED)
-                        .withSeed(random.nextLong()));
-    }
-
-    /**
-     * Chooses the failure detection from the seed. Most seeds get the defaults. The others get corosync's timing, which
-     * udpu always uses, or the shortest possible {@code silence_timeout}.
-     */
-    static ScenarioSetup withDetectionOfSeed(ScenarioSetup setup) {
-        return switch (Math.floorMod(setup.seed(), 5)) {
-            case 0 -> setup.withTotem("fast_recovery: no").withTotem("fast_failover: no");
-            case 1 -> setup.withTotem("silence_timeout: 500");
-            default -> setup;
-        };
-    }
-
-    private static ScenarioSetup withRandomQuorum(ScenarioSetup setup, RandomSource random) {
-        return switch (random.nextInt(6)) {
-            case 0 -> setup.withQuorum("wait_for_all: 1");
-            case 1 -> setup.withQuorum("auto_tie_breaker: 1");
-            case 2 -> setup.withVotes(1 + random.nextInt(setup.nodes()), random.nextInt(4));
-            case 3 ->
-                setup.nodes() == 2
-                        ? setup.withQuorum("two_node: 1")
-                        : setup.withQuorum("last_man_standing: 1").withQuorum("wait_for_all: 1");
-            default -> setup;
-        };
-    }
-
-    private int gap() {
+    int gap() {
         return 500 + random.nextInt(3_000);
     }
 
-    private Scenario repaired(long atMillis) {
+    Scenario repaired(long atMillis) {
         steps.add(new ScenarioStep(atMillis * MS, new ScenarioAction.Repair()));
         return new Scenario(setup, steps, atMillis * MS);
     }
 
-    private void addFault(long atMillis) {
+    void addFault(long atMillis) {
         ScenarioAction action = null;
         if (profile.hasFiles() && random.nextInt(3) == 0) {
             action = filesFault();

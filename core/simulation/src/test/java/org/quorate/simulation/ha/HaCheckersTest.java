@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.ha.HaPolicy;
-import org.quorate.simulation.scenario.RandomHaScenario;
+import org.quorate.simulation.scenario.RandomHaClusterScenario;
 import org.quorate.simulation.scenario.Scenario;
 
 /** Shows that the invariants of HA notice what they are for. */
@@ -110,7 +110,7 @@ final class HaCheckersTest {
     /** Returns the first chosen seed that runs a service twice once it is changed, but without the change. */
     private static Scenario firstCaught(Predicate<String> isChosen, UnaryOperator<Scenario> change) {
         Scenario caught = LongStream.rangeClosed(1, MOST_SEEDS)
-                .mapToObj(RandomHaScenario::withoutGuards)
+                .mapToObj(RandomHaClusterScenario::withoutGuards)
                 .filter(scenario -> isChosen.test(scenario.text()))
                 .filter(scenario -> "SingleInstance".equals(HaScripts.violated(change.apply(scenario))))
                 .findFirst()

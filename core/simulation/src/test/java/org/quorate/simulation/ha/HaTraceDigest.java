@@ -25,7 +25,7 @@ import org.quorate.ha.spi.Watchdog;
 import org.quorate.ha.spi.Workers;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.VirtualCoroutineThreads;
-import org.quorate.simulation.scenario.RandomHaScenario;
+import org.quorate.simulation.scenario.RandomHaClusterScenario;
 import org.quorate.simulation.scenario.Scenario;
 import org.quorate.simulation.scenario.ScenarioRun;
 import org.quorate.simulation.scenario.ScenarioStep;
@@ -54,7 +54,7 @@ public final class HaTraceDigest implements ScenarioRun.StepListener {
     public static void main(String[] arguments) {
         long first = Long.parseLong(arguments[0]);
         for (long seed = first; seed < first + Long.parseLong(arguments[1]); seed++) {
-            System.out.println(seed + " " + of(RandomHaScenario.of(seed), LrmDaemon::of));
+            System.out.println(seed + " " + of(RandomHaClusterScenario.of(seed), LrmDaemon::of));
         }
     }
 

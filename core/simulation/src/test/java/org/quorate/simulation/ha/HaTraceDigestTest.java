@@ -6,11 +6,11 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.quorate.ha.lrm.LrmDaemon;
 import org.quorate.ha.spi.HaEnvironment;
-import org.quorate.simulation.scenario.RandomHaScenario;
+import org.quorate.simulation.scenario.RandomHaClusterScenario;
 import org.quorate.simulation.scenario.Scenario;
 
 final class HaTraceDigestTest {
-    private static final Scenario SCENARIO = RandomHaScenario.of(1);
+    private static final Scenario SCENARIO = RandomHaClusterScenario.of(1);
 
     @Test
     void theDigestDependsOnTheOrderOfTwoCallsAndOnNoChance() {

@@ -1,7 +1,7 @@
 package org.quorate.simulation.mutation;
 
 import java.util.function.LongFunction;
-import org.quorate.simulation.scenario.RandomScenario;
+import org.quorate.simulation.scenario.RandomClusterScenario;
 import org.quorate.simulation.scenario.ScenarioRun;
 
 /** Runs a seed with file systems. It is loaded together with a mutant, so that it calls the mutated code. */
@@ -12,7 +12,7 @@ public final class MutantFilesRun implements LongFunction<String> {
     @Override
     public String apply(long seed) {
         try {
-            long ignored = new ScenarioRun(RandomScenario.withFiles(seed, FAULTS)).run();
+            long ignored = new ScenarioRun(RandomClusterScenario.withFiles(seed, FAULTS)).run();
             return "";
         } catch (AssertionError e) {
             return "seed " + seed + ": " + e.getMessage();

@@ -30,7 +30,7 @@ public final class RandomFaultRunner {
      * @return the cluster after the run
      */
     public static SimulatedCluster run(long seed, int disturbances, long recordingBytes) {
-        Scenario scenario = RandomScenario.withFaults(seed, disturbances);
+        Scenario scenario = RandomClusterScenario.withFaults(seed, disturbances);
         ScenarioRun run = new ScenarioRun(
                 scenario,
                 (clusterSeed, observer) ->

@@ -31,7 +31,7 @@ public final class RandomQdeviceScenario {
     /** Generates the scenario of a seed. It uses only options that guarantee a single quorate partition. */
     public static Scenario of(long seed) {
         RandomQdeviceScenario drawn = new RandomQdeviceScenario(seed);
-        ScenarioSetup setup = RandomScenario.withDetectionOfSeed(drawn.setup());
+        ScenarioSetup setup = RandomClusterScenario.withDetectionOfSeed(drawn.setup());
         for (int fault = 0; fault < FAULTS; fault++) {
             drawn.addFault();
             drawn.atMillis += drawn.span();

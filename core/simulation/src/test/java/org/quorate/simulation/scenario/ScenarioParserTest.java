@@ -42,7 +42,7 @@ class ScenarioParserTest {
     @Test
     void randomScenariosSurviveBeingWrittenAndRead() throws ScenarioSyntaxException {
         for (long seed = 0; seed < 300; seed++) {
-            Scenario scenario = RandomScenario.withFaults(seed, 20);
+            Scenario scenario = RandomClusterScenario.withFaults(seed, 20);
             assertThat(ScenarioParser.parse(scenario.text()))
                     .as("seed %d", seed)
                     .isEqualTo(scenario);
@@ -52,7 +52,7 @@ class ScenarioParserTest {
     @Test
     void soDoThoseWithFileSystems() throws ScenarioSyntaxException {
         for (long seed = 0; seed < 300; seed++) {
-            Scenario scenario = RandomScenario.withFiles(seed, 20);
+            Scenario scenario = RandomClusterScenario.withFiles(seed, 20);
             assertThat(ScenarioParser.parse(scenario.text()))
                     .as("seed %d", seed)
                     .isEqualTo(scenario);

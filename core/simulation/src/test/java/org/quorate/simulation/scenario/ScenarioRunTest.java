@@ -67,7 +67,7 @@ class ScenarioRunTest {
 
     @Test
     void aShrunkScenarioStillFailsAndIsSmaller() {
-        Scenario scenario = RandomScenario.withFaults(3, 8);
+        Scenario scenario = RandomClusterScenario.withFaults(3, 8);
         AssertionError pretended = new AssertionError("the cluster is fine, so nothing can be left out");
 
         ScenarioShrinker.Result result = ScenarioShrinker.shrink(scenario, pretended, () -> true);
