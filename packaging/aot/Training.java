@@ -105,7 +105,7 @@ final class Training {
     public static void main(String[] arguments) throws Exception {
         try (ClusterAccess node = awaitRing(Path.of(arguments[0]))) {
             Deliveries deliveries = new Deliveries();
-            try (ClusterAccess member = ControlClient.connect(Path.of(arguments[0]), Duration.ofSeconds(10));
+            try (ControlClient member = ControlClient.connect(Path.of(arguments[0]), Duration.ofSeconds(10));
                     CpgConnection group = member.joinGroup(GROUP, 1, deliveries)) {
                 byte[] message = new byte[64];
                 for (int i = 0; i < SINGLE_MESSAGES; i++) {

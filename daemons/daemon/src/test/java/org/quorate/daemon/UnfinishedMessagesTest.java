@@ -13,7 +13,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.base.StatusCode;
-import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.ControlClient;
 import org.quorate.daemon.control.CpgConnection;
@@ -67,7 +66,7 @@ final class UnfinishedMessagesTest {
     @Test
     void announcementsCostNothingAndTooMuchDataCostsOnlyTheReceiver(@TempDir Path directory) throws Exception {
         try (DaemonProcess daemon = start(directory);
-                ClusterAccess access = ControlClient.connect(daemon.controlSocket(), DaemonProcess.PATIENCE);
+                ControlClient access = ControlClient.connect(daemon.controlSocket(), DaemonProcess.PATIENCE);
                 CpgConnection _ = access.joinGroup(GROUP, 1, listener)) {
             for (int pid = 100; pid < 110; pid++) {
                 send(daemon, join(daemon, pid), ANNOUNCED, PartialMulticast.FIRST, 1);

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ControlClient;
 import org.quorate.daemon.control.CpgConnection;
 import org.quorate.daemon.control.CpgListener;
@@ -80,7 +79,7 @@ final class RecordAndReplayCommandTest {
                 joined.countDown();
             }
         };
-        try (ClusterAccess access = ControlClient.connect(to.controlSocket(), RecordingDaemonFixture.ANSWER);
+        try (ControlClient access = ControlClient.connect(to.controlSocket(), RecordingDaemonFixture.ANSWER);
                 CpgConnection group = access.joinGroup("group".getBytes(StandardCharsets.UTF_8), 7, listener)) {
             assertThat(joined.await(RecordingDaemonFixture.ANSWER.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();

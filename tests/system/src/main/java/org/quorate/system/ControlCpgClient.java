@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
+import org.quorate.daemon.control.ControlClient;
 import org.quorate.daemon.control.CpgConnection;
 import org.quorate.daemon.control.CpgListener;
 import org.quorate.daemon.control.CpgMember;
@@ -24,7 +24,7 @@ final class ControlCpgClient implements CpgClient {
     private static final int MAX_SIZE = 1 << 20;
 
     private final QuorateNode node;
-    private final ClusterAccess access;
+    private final ControlClient access;
     private final int pid;
     private final Path traceFile;
     private final BufferedWriter trace;
@@ -53,7 +53,7 @@ final class ControlCpgClient implements CpgClient {
     private int pingSize;
     private long pingStartedNanos;
 
-    ControlCpgClient(QuorateNode node, ClusterAccess access, int pid, Path traceFile) {
+    ControlCpgClient(QuorateNode node, ControlClient access, int pid, Path traceFile) {
         this.node = node;
         this.access = access;
         this.pid = pid;

@@ -64,7 +64,7 @@ public final class QuorateNode extends ClusterNode {
         T ask(ClusterAccess access) throws ClusterAccessException;
     }
 
-    private ClusterAccess connect() {
+    private ControlClient connect() {
         Deadline limit = Deadline.in(START_LIMIT);
         while (true) {
             try {

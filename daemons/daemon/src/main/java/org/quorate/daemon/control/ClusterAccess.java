@@ -2,7 +2,6 @@ package org.quorate.daemon.control;
 
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
-import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 
 /**
@@ -48,12 +47,6 @@ public interface ClusterAccess extends AutoCloseable {
 
     void cmapDelete(String key) throws ClusterAccessException;
 
-    /**
-     * Tracks one key, or all keys that start with it, until the connection is closed. The tracker is called like a
-     * {@link QuorumListener}.
-     */
-    void cmapTrack(String key, boolean prefix, Cmap.Tracker tracker) throws ClusterAccessException;
-
     /** Reports the status now, and after every change of quorum or membership until the connection is closed. */
     void quorumTrack(QuorumListener listener) throws ClusterAccessException;
 
@@ -78,21 +71,6 @@ public interface ClusterAccess extends AutoCloseable {
 
     /** Makes the daemon write the flight recorder's contents to a new file, and returns its path. */
     String record() throws ClusterAccessException;
-
-    /**
-     * Simulates a partition for tests: this node drops every datagram to and from the given nodes. An empty list ends
-     * the partition. Throws with {@link org.quorate.base.StatusCode#NOT_SUPPORTED} unless the daemon runs with
-     * {@code --allow-simulated-faults}.
-     */
-    void blockPeers(int[] nodeIds) throws ClusterAccessException;
-
-    /**
-     * Joins a closed process group. The caller is a member once the listener is notified of it.
-     *
-     * @param group the group name, 1..128 bytes
-     * @param pid the member's number, unique within the group on this node; usually the caller's process id
-     */
-    CpgConnection joinGroup(byte[] group, int pid, CpgListener listener) throws ClusterAccessException;
 
     @Override
     void close();

@@ -124,7 +124,10 @@ public final class ControlClient implements ClusterAccess {
         call(request("cmap-delete").put("key", key));
     }
 
-    @Override
+    /**
+     * Tracks one key, or all keys that start with it, until the connection is closed. The tracker is called like a
+     * {@link QuorumListener}.
+     */
     public void cmapTrack(String key, boolean prefix, Cmap.Tracker tracker) throws ClusterAccessException {
         track(
                 request("cmap-track").put("key", key).put("prefix", prefix),
@@ -185,7 +188,11 @@ public final class ControlClient implements ClusterAccess {
         return decode(result -> StatusJson.text(result, "file"), call(request("record")));
     }
 
-    @Override
+    /**
+     * Simulates a partition for tests: this node drops every datagram to and from the given nodes. An empty list ends
+     * the partition. Throws with {@link org.quorate.base.StatusCode#NOT_SUPPORTED} unless the daemon runs with
+     * {@code --allow-simulated-faults}.
+     */
     public void blockPeers(int[] nodeIds) throws ClusterAccessException {
         ObjectNode request = request("block-peers");
         ArrayNode list = request.putArray("node_ids");
@@ -195,8 +202,13 @@ public final class ControlClient implements ClusterAccess {
         call(request);
     }
 
-    /** Joins the group over a separate connection. */
-    @Override
+    /**
+     * Joins a closed process group over a separate connection. The caller is a member once the listener is notified of
+     * it.
+     *
+     * @param group the group name, 1..128 bytes
+     * @param pid the member's number, unique within the group on this node; usually the caller's process id
+     */
     public CpgConnection joinGroup(byte[] group, int pid, CpgListener listener) throws ClusterAccessException {
         ObjectNode request = request("cpg-join")
                 .put("group", Base64.getEncoder().encodeToString(group))

@@ -17,8 +17,6 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
-import org.quorate.daemon.control.CpgConnection;
-import org.quorate.daemon.control.CpgListener;
 import org.quorate.daemon.control.DaemonInfo;
 import org.quorate.daemon.control.LinkStatus;
 import org.quorate.daemon.control.QuorumStatus;
@@ -209,11 +207,6 @@ public final class LibqbClusterAccess implements ClusterAccess {
     }
 
     @Override
-    public void cmapTrack(String key, boolean prefix, Cmap.Tracker tracker) throws ClusterAccessException {
-        watch(CmapMap.ICMAP, tracker, end -> trackingEnd = end).track(key, prefix, Cmap.Event.values());
-    }
-
-    @Override
     public void shutdown(boolean force) throws ClusterAccessException {
         client.nodes().shutDown(force);
     }
@@ -250,24 +243,9 @@ public final class LibqbClusterAccess implements ClusterAccess {
 
     @Override
     public String record() throws ClusterAccessException {
-        throw onlyByControlSocket("a recording");
-    }
-
-    @Override
-    public void blockPeers(int[] nodeIds) throws ClusterAccessException {
-        throw onlyByControlSocket("a simulated fault");
-    }
-
-    /** Always throws, because over these sockets only the client's reconnecting sessions join groups. */
-    @Override
-    public CpgConnection joinGroup(byte[] group, int pid, CpgListener listener) throws ClusterAccessException {
-        throw onlyByControlSocket("joining a group");
-    }
-
-    private static ClusterAccessException onlyByControlSocket(String what) {
-        return new ClusterAccessException(
+        throw new ClusterAccessException(
                 StatusCode.NOT_SUPPORTED,
-                what + " needs Quorate's control socket: the daemon is corosync, or this user may not use the socket");
+                "a recording needs Quorate's control socket: the daemon is corosync, or this user may not use the socket");
     }
 
     @Override

@@ -15,8 +15,6 @@ import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
-import org.quorate.daemon.control.CpgConnection;
-import org.quorate.daemon.control.CpgListener;
 import org.quorate.daemon.control.DaemonInfo;
 import org.quorate.daemon.control.LinkStatus;
 import org.quorate.daemon.control.QuorumStatus;
@@ -144,11 +142,6 @@ final class FakeThreeNodeCluster implements ClusterAccess {
     }
 
     @Override
-    public void cmapTrack(String key, boolean prefix, Cmap.Tracker tracker) {
-        throw new UnsupportedOperationException("not recorded");
-    }
-
-    @Override
     public void quorumTrack(QuorumListener listener) {
         listener.onQuorum(quorumStatus());
     }
@@ -192,16 +185,6 @@ final class FakeThreeNodeCluster implements ClusterAccess {
     @Override
     public String record() throws ClusterAccessException {
         throw new ClusterAccessException(StatusCode.NOT_SUPPORTED, "a recorded cluster has no flight recorder");
-    }
-
-    @Override
-    public void blockPeers(int[] nodeIds) throws ClusterAccessException {
-        throw refused(StatusCode.NOT_SUPPORTED);
-    }
-
-    @Override
-    public CpgConnection joinGroup(byte[] group, int pid, CpgListener listener) throws ClusterAccessException {
-        throw refused(StatusCode.NOT_SUPPORTED);
     }
 
     @Override
