@@ -24,17 +24,6 @@ public record ClusterConfiguration(
         members = List.copyOf(members);
     }
 
-    /** Creates a configuration with the default traffic class. */
-    public ClusterConfiguration(
-            @Nullable String clusterName,
-            Transport transport,
-            int localNodeId,
-            List<Member> members,
-            TotemParameters totem,
-            KnetParameters knet) {
-        this(clusterName, transport, localNodeId, members, totem, knet, 0);
-    }
-
     /** Returns the member entry of this node. */
     public Member localMember() {
         for (Member member : members) {

@@ -29,30 +29,6 @@ public record KnetParameters(
         links = List.copyOf(links);
     }
 
-    /** Creates settings that detect failures by timeouts alone. */
-    public KnetParameters(
-            LinkMode linkMode,
-            List<LinkParameters> links,
-            int pmtudIntervalS,
-            int mtu,
-            String compressionModel,
-            int compressionThreshold,
-            int compressionLevel,
-            boolean blockUnlistedIps,
-            CryptoParameters crypto) {
-        this(
-                linkMode,
-                links,
-                pmtudIntervalS,
-                mtu,
-                compressionModel,
-                compressionThreshold,
-                compressionLevel,
-                blockUnlistedIps,
-                crypto,
-                FailureDetectionSettings.BY_TIMEOUTS);
-    }
-
     /** Returns a copy with different failure detection settings. */
     public KnetParameters with(FailureDetectionSettings other) {
         return new KnetParameters(

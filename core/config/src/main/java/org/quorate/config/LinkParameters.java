@@ -36,19 +36,6 @@ public record LinkParameters(
         earlierPorts = Map.copyOf(earlierPorts);
     }
 
-    /** Creates a link of a unicast transport that uses the same port for all nodes. */
-    public LinkParameters(
-            int link,
-            int port,
-            int priority,
-            int pingIntervalMs,
-            int pingTimeoutMs,
-            int pingPrecision,
-            int pongCount,
-            boolean sctp) {
-        this(link, port, priority, pingIntervalMs, pingTimeoutMs, pingPrecision, pongCount, sctp, null, Map.of());
-    }
-
     /** Returns the UDP port that this node and the given node use with each other. */
     public int portWith(int nodeId) {
         return earlierPorts.getOrDefault(nodeId, port);

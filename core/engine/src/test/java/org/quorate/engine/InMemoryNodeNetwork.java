@@ -172,9 +172,9 @@ final class InMemoryNodeNetwork {
         }
         TotemParameters totem = TotemParameters.of(nodes, Map.of());
         int token = totem.get(TOKEN_MS);
-        LinkParameters link = new LinkParameters(0, 5405, 1, token / 4, token / 2, 2048, 2, false);
+        LinkParameters link = new LinkParameters(0, 5405, 1, token / 4, token / 2, 2048, 2, false, null, Map.of());
         KnetParameters knet = KnetParameters.of(ConfigKeyValues.defaults(), LinkMode.PASSIVE, List.of(link), crypto);
-        return new ClusterConfiguration("test", Transport.KNET, id, members, totem, knet);
+        return new ClusterConfiguration("test", Transport.KNET, id, members, totem, knet, 0);
     }
 
     /** One node with its persistent state and its recorded outputs. */

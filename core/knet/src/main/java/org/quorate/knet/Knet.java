@@ -423,15 +423,6 @@ public final class Knet {
         return statuses;
     }
 
-    /** Returns all links, including the loopback link, in ascending order of node id and link number. */
-    public List<LinkStatus> linkStatus() {
-        List<LinkStatus> statuses = new ArrayList<>();
-        for (HostStatus host : hostStatus()) {
-            statuses.addAll(host.links());
-        }
-        return statuses;
-    }
-
     /** Passes all counters to the visitor, starting with those of the links in order of node id and link number. */
     public void visitStatistics(StatisticVisitor visitor) {
         for (KnetHost host : hosts.all()) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.IpAddress;
 import org.quorate.base.wire.Endian;
 import org.quorate.config.CryptoParameters;
+import org.quorate.config.FailureDetectionSettings;
 import org.quorate.config.KnetParameters;
 import org.quorate.config.LinkMode;
 import org.quorate.knet.VirtualNetwork.Node;
@@ -48,7 +49,10 @@ final class LinksTest {
                         "info host: host: 2 (passive) best link: 0 (pri: 1)",
                         "info pmtud: PMTUD link change for host: 2 link: 0 from 522 to 1446",
                         "info pmtud: Global data MTU changed to: 1446");
-        assertThat(a.knet.linkStatus()).extracting(LinkStatus::flags).containsExactly(3, 3);
+        assertThat(a.knet.hostStatus())
+                .flatExtracting(HostStatus::links)
+                .extracting(LinkStatus::flags)
+                .containsExactly(3, 3);
     }
 
     @Test
@@ -232,8 +236,17 @@ final class LinksTest {
     @Test
     void aManualMtuNeedsNoProbes() {
         KnetParameters auto = clear(1);
-        KnetParameters manual =
-                new KnetParameters(auto.linkMode(), auto.links(), 30, 1000, "none", 0, 0, true, CryptoParameters.NONE);
+        KnetParameters manual = new KnetParameters(
+                auto.linkMode(),
+                auto.links(),
+                30,
+                1000,
+                "none",
+                0,
+                0,
+                true,
+                CryptoParameters.NONE,
+                FailureDetectionSettings.BY_TIMEOUTS);
         List<Integer> probes = new ArrayList<>();
         network.onSend = (_, bytes) -> {
             if (bytes[1] == (byte) PacketHeader.PMTUD) {
@@ -452,8 +465,17 @@ final class LinksTest {
     @Test
     void compressionIsChosenBySenderAndUnderstoodByAll() {
         KnetParameters plain = clear(1);
-        KnetParameters zlib =
-                new KnetParameters(plain.linkMode(), plain.links(), 30, 0, "zlib", 0, 6, true, CryptoParameters.NONE);
+        KnetParameters zlib = new KnetParameters(
+                plain.linkMode(),
+                plain.links(),
+                30,
+                0,
+                "zlib",
+                0,
+                6,
+                true,
+                CryptoParameters.NONE,
+                FailureDetectionSettings.BY_TIMEOUTS);
         var members = VirtualNetwork.members(2, 1);
         Node a = network.add(1, zlib, members);
         Node b = network.add(2, plain, members);
@@ -471,8 +493,17 @@ final class LinksTest {
                 .containsEntry("stats.knet.handle.tx_compressed_packets", 1L)
                 .containsEntry("stats.knet.handle.tx_compressed_original_bytes", 40_000L)
                 .containsEntry("stats.knet.handle.tx_uncompressed_packets", 1L);
-        KnetParameters unknown =
-                new KnetParameters(plain.linkMode(), plain.links(), 30, 0, "brotli", 0, 6, true, CryptoParameters.NONE);
+        KnetParameters unknown = new KnetParameters(
+                plain.linkMode(),
+                plain.links(),
+                30,
+                0,
+                "brotli",
+                0,
+                6,
+                true,
+                CryptoParameters.NONE,
+                FailureDetectionSettings.BY_TIMEOUTS);
         a.knet.configure(unknown, members);
         assertThat(a.lines)
                 .contains(

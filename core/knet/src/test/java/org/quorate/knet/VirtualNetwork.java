@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.BiConsumer;
@@ -17,6 +18,7 @@ import org.quorate.base.time.TimerQueue;
 import org.quorate.config.CryptoParameters;
 import org.quorate.config.CryptoParameters.Cipher;
 import org.quorate.config.CryptoParameters.Hash;
+import org.quorate.config.FailureDetectionSettings;
 import org.quorate.config.KnetParameters;
 import org.quorate.config.LinkMode;
 import org.quorate.config.LinkParameters;
@@ -80,9 +82,10 @@ final class VirtualNetwork {
     static KnetParameters parameters(LinkMode mode, CryptoParameters crypto, int... priorities) {
         List<LinkParameters> links = new ArrayList<>();
         for (int link = 0; link < priorities.length; link++) {
-            links.add(new LinkParameters(link, 5405 + link, priorities[link], 750, 1500, 2048, 2, false));
+            links.add(
+                    new LinkParameters(link, 5405 + link, priorities[link], 750, 1500, 2048, 2, false, null, Map.of()));
         }
-        return new KnetParameters(mode, links, 30, 0, "none", 0, 0, true, crypto);
+        return new KnetParameters(mode, links, 30, 0, "none", 0, 0, true, crypto, FailureDetectionSettings.BY_TIMEOUTS);
     }
 
     Node add(int id, KnetParameters parameters, List<Member> members) {

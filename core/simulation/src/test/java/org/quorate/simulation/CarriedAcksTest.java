@@ -205,13 +205,15 @@ class CarriedAcksTest {
 
         for (SimulatedNode node : ring.cluster.nodes()) {
             Recording whole = node.recordings().getLast();
-            RecordingRedactor.Result result = RecordingRedactor.of(whole, RecordedClientReplayer.Factory.NONE);
+            RecordingRedactor.Result result =
+                    RecordingRedactor.of(whole, RecordedClientReplayer.Factory.NONE, Replay.LogText.COMPARED);
             assertThat(result).isInstanceOf(RecordingRedactor.Result.Copy.class);
             Recording copy = ((RecordingRedactor.Result.Copy) result).recording();
 
             assertThat(inputsWithHash(whole)).hasSizeGreaterThan(1);
             assertThat(inputsWithHash(copy)).isEmpty();
-            assertThat(Replay.run(copy, RecordedClientReplayer.Factory.NONE, ReplayWatcher.NONE))
+            assertThat(Replay.run(
+                            copy, RecordedClientReplayer.Factory.NONE, ReplayWatcher.NONE, Replay.LogText.COMPARED))
                     .isEqualTo(new Replay.Outcome.Identical(whole.inputs()));
         }
     }

@@ -65,7 +65,7 @@ final class RecordingTest {
             for (Recording recording : node.recordings()) {
                 Recording read = Recording.read(file(recording));
                 Listener listener = new Listener();
-                assertThat(Replay.run(read, RecordedClientReplayer.Factory.NONE, listener))
+                assertThat(Replay.run(read, RecordedClientReplayer.Factory.NONE, listener, Replay.LogText.COMPARED))
                         .as("seed %d, %s", seed, node)
                         .isEqualTo(new Replay.Outcome.Identical(recording.inputs()));
                 assertThat(listener.inputs).isEqualTo(recording.inputs()).isPositive();

@@ -168,7 +168,8 @@ final class WithoutPayloadsTest {
                             .isFalse();
                     return true;
                 });
-                assertThat(Replay.run(copy, RecordedClientReplayer.Factory.NONE, ReplayWatcher.NONE))
+                assertThat(Replay.run(
+                                copy, RecordedClientReplayer.Factory.NONE, ReplayWatcher.NONE, Replay.LogText.COMPARED))
                         .as("%s, %s", run, node)
                         .isEqualTo(new Replay.Outcome.Identical(recording.inputs()));
             }
@@ -178,7 +179,8 @@ final class WithoutPayloadsTest {
 
     /** Removes the payloads from a recording, writes it to a file and reads it back. */
     private static Recording copy(Recording recording, String run) throws IOException, DamagedRecordingException {
-        RecordingRedactor.Result result = RecordingRedactor.of(recording, RecordedClientReplayer.Factory.NONE);
+        RecordingRedactor.Result result =
+                RecordingRedactor.of(recording, RecordedClientReplayer.Factory.NONE, Replay.LogText.COMPARED);
         if (!(result instanceof RecordingRedactor.Result.Copy copy)) {
             throw new AssertionError(run + ": " + result);
         }

@@ -56,7 +56,8 @@ final class InProcessPmxcfs implements AutoCloseable {
     }
 
     static InProcessPmxcfs in(Path directory, WallClock clock) throws Exception {
-        return new InProcessPmxcfs(directory, clock, tree -> new LocalModeTreeWriter(tree, clock));
+        return new InProcessPmxcfs(
+                directory, clock, tree -> new LocalModeTreeWriter(tree, done -> done.accept(true), clock));
     }
 
     static InProcessPmxcfs withoutQuorum(Path directory) throws Exception {

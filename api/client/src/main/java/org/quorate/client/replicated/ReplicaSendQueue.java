@@ -116,8 +116,4 @@ final class ReplicaSendQueue {
         changes.signal();
         task.wake();
     }
-
-    void join() throws InterruptedException {
-        task.join();
-    }
 }

@@ -81,11 +81,6 @@ public final class ConfDocument {
             this.raw = raw;
         }
 
-        /** Returns the line without surrounding whitespace. */
-        public String text() {
-            return ConfByteStrings.display(raw).strip();
-        }
-
         @Override
         public void write(ByteArrayOutputStream bytes) {
             append(bytes, raw);

@@ -7,7 +7,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogSubsystem;
-import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.logging.LogSettings;
 import org.quorate.config.logging.LoggingConfiguration;
 import org.quorate.config.logging.LoggingConfiguration.Timestamp;
@@ -63,16 +62,6 @@ public final class ConfigurationTestMode {
     }
 
     /**
-     * Tests a file.
-     *
-     * @param timestamps formats the local time for log lines, as in {@code Nov 22 07:37:52}, followed by {@code .213}
-     *     with {@link Timestamp#HIRES}; it is not called for {@link Timestamp#OFF}
-     */
-    public static Outcome run(String path, HostEnvironment host, Function<Timestamp, String> timestamps) {
-        return of(ConfigurationReader.read(path, host), List.of(), null, timestamps);
-    }
-
-    /**
      * The way in which a start would fail after it has read its configuration.
      *
      * @param place {@code file:line} or a similar location, for the last log line
@@ -84,6 +73,8 @@ public final class ConfigurationTestMode {
      *
      * @param remarks the daemon's warnings about an accepted configuration
      * @param failure how the daemon would fail, or {@code null} if it would run
+     * @param timestamps formats the local time for log lines, as in {@code Nov 22 07:37:52}, followed by {@code .213}
+     *     with {@link Timestamp#HIRES}; it is not called for {@link Timestamp#OFF}
      */
     public static Outcome of(
             ConfigurationResult result,

@@ -3,6 +3,8 @@ package org.quorate.config.replay;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.quorate.config.reading.ConfigurationReader;
+import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.config.reading.ConfigurationTestMode;
 
 /** Runs recorded cases of {@code corosync -t} through {@link ConfigurationTestMode} and reports what differs. */
@@ -64,7 +66,8 @@ public final class ConfTestReplay {
     }
 
     private static ConfigurationTestMode.Outcome run(ConfTestCase recorded) {
-        return ConfigurationTestMode.run(path(recorded), machine(recorded), timestamp -> switch (timestamp) {
+        ConfigurationResult result = ConfigurationReader.read(path(recorded), machine(recorded));
+        return ConfigurationTestMode.of(result, List.of(), null, timestamp -> switch (timestamp) {
             case OFF -> "";
             case ON -> "Jan 01 00:00:00";
             case HIRES -> "Jan 01 00:00:00.000";

@@ -52,17 +52,6 @@ public final class RecordingRedactor {
     private int[] shapes = new int[1024];
 
     /**
-     * Makes the copy of a recording of this build.
-     *
-     * @param clients as for {@link Replay#run}
-     * @throws DamagedRecordingException if the inputs cannot be read
-     */
-    public static Result of(Recording recording, RecordedClientReplayer.Factory clients)
-            throws DamagedRecordingException {
-        return of(recording, clients, Replay.LogText.COMPARED);
-    }
-
-    /**
      * Makes the copy. Its log lines keep their recorded text.
      *
      * @param clients as for {@link Replay#run}

@@ -46,17 +46,6 @@ public final class Replay {
     }
 
     /**
-     * Replays a recording, and also compares the text of log lines.
-     *
-     * @param clients handles the requests of clients of corosync's libraries
-     * @throws DamagedRecordingException if the inputs cannot be read
-     */
-    public static Outcome run(Recording recording, RecordedClientReplayer.Factory clients, ReplayWatcher watcher)
-            throws DamagedRecordingException {
-        return run(recording, clients, watcher, LogText.COMPARED);
-    }
-
-    /**
      * Replays a recording.
      *
      * @param clients handles the requests of clients of corosync's libraries

@@ -207,7 +207,7 @@ final class ReplayTest {
     }
 
     private static Replay.Outcome replay(Recording recording) throws DamagedRecordingException {
-        return Replay.run(recording, RecordedClientReplayer.Factory.NONE, ReplayWatcher.NONE);
+        return Replay.run(recording, RecordedClientReplayer.Factory.NONE, ReplayWatcher.NONE, Replay.LogText.COMPARED);
     }
 
     private static List<RecordedInput> inputs(Recording recording) throws DamagedRecordingException {
@@ -430,7 +430,8 @@ final class ReplayTest {
     }
 
     private static Recording withoutPayloads(Recording recording) throws DamagedRecordingException {
-        RecordingRedactor.Result result = RecordingRedactor.of(recording, RecordedClientReplayer.Factory.NONE);
+        RecordingRedactor.Result result =
+                RecordingRedactor.of(recording, RecordedClientReplayer.Factory.NONE, Replay.LogText.COMPARED);
         if (!(result instanceof RecordingRedactor.Result.Copy copy)) {
             throw new AssertionError(result);
         }
@@ -462,7 +463,7 @@ final class ReplayTest {
         assertThat(((NodeInput.CpgSend) sent(after).input()).message())
                 .containsOnly(0)
                 .hasSize(20);
-        assertThat(RecordingRedactor.of(copy, RecordedClientReplayer.Factory.NONE))
+        assertThat(RecordingRedactor.of(copy, RecordedClientReplayer.Factory.NONE, Replay.LogText.COMPARED))
                 .isEqualTo(new RecordingRedactor.Result.Refused("its payloads have already been removed"));
     }
 
@@ -502,7 +503,8 @@ final class ReplayTest {
         List<RecordedInput> inputs = new ArrayList<>(inputs(recording));
         RecordedInput tenth = inputs.get(10);
         inputs.set(10, new RecordedInput(10, tenth.nanos(), tenth.input(), tenth.circumstances(), 4711));
-        assertThat(RecordingRedactor.of(of(recording.origin(), inputs), RecordedClientReplayer.Factory.NONE))
+        assertThat(RecordingRedactor.of(
+                        of(recording.origin(), inputs), RecordedClientReplayer.Factory.NONE, Replay.LogText.COMPARED))
                 .isInstanceOfSatisfying(
                         RecordingRedactor.Result.Refused.class,
                         refused -> assertThat(refused.reason()).contains("at input 10:"));

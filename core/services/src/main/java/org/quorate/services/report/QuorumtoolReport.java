@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
-import org.quorate.base.VotequorumFlag;
-import org.quorate.services.votequorum.VotequorumInfo;
 
 /**
  * Renders the output of corosync-quorumtool (spec 50 §15) from a node's answers, including its trailing spaces. No
@@ -29,11 +27,6 @@ public record QuorumtoolReport(
         @Nullable VoteSummary votes,
         List<Row> members,
         Options options) {
-    /** The exit status if the node is quorate. */
-    public static final int EXIT_QUORATE = 0;
-    /** The exit status if the node is not quorate. */
-    public static final int EXIT_NOT_QUORATE = 2;
-
     private static final int LABEL_COLUMNS = 18;
     private static final int CELL_COLUMNS = 10;
 
@@ -47,16 +40,7 @@ public record QuorumtoolReport(
      * @param qdevice the state of its quorum device
      * @param name the name to show, from the nodelist, or the node's addresses
      */
-    public record Row(int nodeId, int votes, QdeviceState qdevice, String name) {
-        public static Row of(VotequorumInfo info, String name) {
-            QdeviceState qdevice = new QdeviceState(
-                    info.has(VotequorumFlag.QDEVICE_REGISTERED),
-                    info.has(VotequorumFlag.QDEVICE_ALIVE),
-                    info.has(VotequorumFlag.QDEVICE_CAST_VOTE),
-                    info.has(VotequorumFlag.QDEVICE_MASTER_WINS));
-            return new Row(info.nodeId(), info.votes(), qdevice, name);
-        }
-    }
+    public record Row(int nodeId, int votes, QdeviceState qdevice, String name) {}
 
     /** A cell of the Qdevice column. */
     public record QdeviceState(boolean registered, boolean alive, boolean castsVote, boolean masterWins) {
@@ -73,13 +57,7 @@ public record QuorumtoolReport(
      * @param hexadecimalIds {@code -H}
      * @param qdeviceAlways {@code -p}: the Qdevice column without a registered device too
      */
-    public record Options(boolean hexadecimalIds, boolean qdeviceAlways) {
-        public static final Options DEFAULT = new Options(false, false);
-    }
-
-    public int exitStatus() {
-        return quorate ? EXIT_QUORATE : EXIT_NOT_QUORATE;
-    }
+    public record Options(boolean hexadecimalIds, boolean qdeviceAlways) {}
 
     /** Returns the whole output of {@code -s}, with a newline after each line. */
     public String text() {

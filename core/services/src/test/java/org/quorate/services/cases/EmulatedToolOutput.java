@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.quorate.base.StatusCode;
+import org.quorate.base.VotequorumFlag;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.services.report.QuorumtoolReport;
@@ -54,7 +55,7 @@ record EmulatedToolOutput(int exitStatus, String text) {
                         node.services().votequorum().setVotes(nodeId, number),
                         "Unable to set votes " + number + " for nodeid: " + shown + ": ");
             default ->
-                new EmulatedToolOutput(status(node).exitStatus(), status(node).text());
+                new EmulatedToolOutput(exitStatus(status(node)), status(node).text());
         };
     }
 
@@ -101,7 +102,7 @@ record EmulatedToolOutput(int exitStatus, String text) {
         for (int id : services.quorum().view()) {
             VotequorumInfo info = services.votequorum().getInfo(id);
             if (info != null) {
-                rows.add(QuorumtoolReport.Row.of(info, "10.77.0." + id));
+                rows.add(row(info, "10.77.0." + id));
             }
         }
         VotequorumInfo local = services.votequorum().getInfo(0);
@@ -116,6 +117,20 @@ record EmulatedToolOutput(int exitStatus, String text) {
                 services.quorum().isQuorate(),
                 VoteSummary.of(local),
                 rows,
-                QuorumtoolReport.Options.DEFAULT);
+                new QuorumtoolReport.Options(false, false));
+    }
+
+    private static QuorumtoolReport.Row row(VotequorumInfo info, String name) {
+        QuorumtoolReport.QdeviceState qdevice = new QuorumtoolReport.QdeviceState(
+                info.has(VotequorumFlag.QDEVICE_REGISTERED),
+                info.has(VotequorumFlag.QDEVICE_ALIVE),
+                info.has(VotequorumFlag.QDEVICE_CAST_VOTE),
+                info.has(VotequorumFlag.QDEVICE_MASTER_WINS));
+        return new QuorumtoolReport.Row(info.nodeId(), info.votes(), qdevice, name);
+    }
+
+    /** Returns the exit status of corosync-quorumtool -s. */
+    static int exitStatus(QuorumtoolReport report) {
+        return report.quorate() ? 0 : 2;
     }
 }

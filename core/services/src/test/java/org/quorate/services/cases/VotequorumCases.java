@@ -314,7 +314,10 @@ public final class VotequorumCases {
                 return;
             }
             QuorumtoolReport report = EmulatedToolOutput.status(node);
-            compare("node " + id + " rc", expected.path("rc").asText(), Integer.toString(report.exitStatus()));
+            compare(
+                    "node " + id + " rc",
+                    expected.path("rc").asText(),
+                    Integer.toString(EmulatedToolOutput.exitStatus(report)));
             compare(
                     "node " + id + " nodes",
                     expected.path("nodes").asText(),

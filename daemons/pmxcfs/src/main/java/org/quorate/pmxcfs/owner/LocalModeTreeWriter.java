@@ -25,11 +25,6 @@ public final class LocalModeTreeWriter implements Writing {
     private final WallClock clock;
     private final Queue<PendingSync> syncs = new ArrayDeque<>();
 
-    /** Creates the writer of a tree that has no disk. */
-    public LocalModeTreeWriter(Tree tree, WallClock clock) {
-        this(tree, done -> done.accept(true), clock);
-    }
-
     public LocalModeTreeWriter(Tree tree, BackgroundSync disk, WallClock clock) {
         this.disk = disk;
         this.tree = tree;

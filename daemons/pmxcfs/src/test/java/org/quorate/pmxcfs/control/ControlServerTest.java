@@ -45,7 +45,11 @@ class ControlServerTest {
         Tree tree = Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, 1, 0));
         NodeStatus status = new NodeStatus("n", 1, 1, LogSink.NONE);
         thread = new FileSystemThread(
-                        tree, status, new LocalModeTreeWriter(tree, WallClock.SYSTEM), WallClock.SYSTEM, failure -> {
+                        tree,
+                        status,
+                        new LocalModeTreeWriter(tree, done -> done.accept(true), WallClock.SYSTEM),
+                        WallClock.SYSTEM,
+                        failure -> {
                             throw new AssertionError(failure);
                         })
                 .start();

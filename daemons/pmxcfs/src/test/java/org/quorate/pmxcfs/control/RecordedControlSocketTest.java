@@ -48,7 +48,8 @@ class RecordedControlSocketTest {
     @Test
     void localMode() throws Exception {
         Tree tree = Tree.create(TreeStore.NONE, LogSink.NONE, STAMP);
-        try (Served served = new Served(tree, new LocalModeTreeWriter(tree, WallClock.SYSTEM), "pxnl")) {
+        try (Served served =
+                new Served(tree, new LocalModeTreeWriter(tree, done -> done.accept(true), WallClock.SYSTEM), "pxnl")) {
             replay("local", served);
             assertLocalOrQuorate();
         }

@@ -86,7 +86,7 @@ class ControlSocketMatchesMountTest {
                 FileSystemThread thread = new FileSystemThread(
                                 tree,
                                 status,
-                                new LocalModeTreeWriter(tree, WallClock.SYSTEM),
+                                new LocalModeTreeWriter(tree, done -> done.accept(true), WallClock.SYSTEM),
                                 WallClock.SYSTEM,
                                 failure -> {
                                     throw new AssertionError(failure);

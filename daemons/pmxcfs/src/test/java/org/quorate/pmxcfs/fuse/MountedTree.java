@@ -78,7 +78,7 @@ final class MountedTree implements AutoCloseable {
         Tree tree = newTree();
         return new MountedTree(
                 tree,
-                new LocalModeTreeWriter(tree, WallClock.SYSTEM),
+                new LocalModeTreeWriter(tree, done -> done.accept(true), WallClock.SYSTEM),
                 directory,
                 node,
                 group,

@@ -37,7 +37,8 @@ class JumpingClockTest {
     void makeTree() throws Exception {
         tree = Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, clock, elapsed));
         WallClock machine = () -> new ClockReading(clock, elapsed);
-        writing = new StoreTickingTreeWriter(new LocalModeTreeWriter(tree, machine), upkeep::add, machine);
+        writing = new StoreTickingTreeWriter(
+                new LocalModeTreeWriter(tree, done -> done.accept(true), machine), upkeep::add, machine);
         for (String each : List.of("priv", "priv/lock", "priv/lock/l")) {
             assertThat(change(new Operation.MakeDirectory(TreePath.of(each))).isOk())
                     .isTrue();

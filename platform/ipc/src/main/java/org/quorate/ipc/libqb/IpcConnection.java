@@ -36,8 +36,6 @@ public final class IpcConnection implements ClientConnection {
 
     private static final long IDLE_RETRY_NANOS = 20_000_000;
 
-    private static final byte[] NOTHING = {};
-
     private final IpcServer server;
     private final long number;
     private final UnixSocket setup;
@@ -416,11 +414,6 @@ public final class IpcConnection implements ClientConnection {
         } catch (InternalError e) {
             fault();
         }
-    }
-
-    /** Sends an event in one piece. */
-    public void event(byte[] message, int length) {
-        event(message, length, NOTHING, 0, 0);
     }
 
     @Override
