@@ -6,9 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,6 +14,7 @@ import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.status.ClusterInformation;
+import org.quorate.host.Sha256;
 import org.quorate.posix.file.DurableFile;
 
 /**
@@ -124,19 +122,13 @@ public final class ClusterIdentityFile {
     }
 
     private static String ring(ClusterInformation engine, byte[] key) {
-        MessageDigest digest;
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException everyJavaHasIt) {
-            throw new IllegalStateException(everyJavaHasIt);
+        if (key.length > 0) {
+            return Sha256.hex(key);
         }
-        if (key.length == 0) {
-            engine.nodes().stream()
-                    .map(node -> Integer.toUnsignedString(node.nodeId()) + ' ' + node.name() + '\n')
-                    .sorted()
-                    .forEach(node -> digest.update(node.getBytes(UTF_8)));
-        }
-        digest.update(key);
-        return HexFormat.of().formatHex(digest.digest());
+        return Sha256.hex(engine.nodes().stream()
+                .map(node -> Integer.toUnsignedString(node.nodeId()) + ' ' + node.name() + '\n')
+                .sorted()
+                .map(node -> node.getBytes(UTF_8))
+                .toArray(byte[][]::new));
     }
 }

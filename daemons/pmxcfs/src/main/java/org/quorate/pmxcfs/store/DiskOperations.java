@@ -13,6 +13,7 @@ import java.util.Set;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.host.DiskStallDetector;
+import org.quorate.posix.file.DurableFile;
 
 /** The I/O calls with which changes reach the disk. Each of them may fail, or be the last before a crash. */
 class DiskOperations {
@@ -80,9 +81,7 @@ class DiskOperations {
 
     /** Syncs a directory's entries to disk. */
     void forceNames(Path directory) throws IOException {
-        try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-            names.force(true);
-        }
+        DurableFile.syncDirectory(directory);
     }
 
     void delete(Path file) throws IOException {

@@ -66,7 +66,8 @@ public final class Syslog implements AutoCloseable {
                 text);
     }
 
-    private static int severity(Level level) {
+    /** Returns the syslog priority of a level, from 0 to 7. */
+    public static int severity(Level level) {
         return switch (level) {
             case EMERG -> 0;
             case ALERT -> 1;

@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.ha.history.HaHistoryEntry;
+import org.quorate.posix.file.DurableFile;
 
 /**
  * The empty files {@code armed.1.WRITER.BOOT}, of which each says that a process has armed the watchdog in that boot. The 1 is the version
@@ -53,7 +54,7 @@ final class ArmedMarkers {
         } else {
             Files.deleteIfExists(own);
         }
-        EventFile.syncDirectory(directory);
+        DurableFile.syncDirectory(directory);
     }
 
     /** Reports each earlier boot that has left a marker, and removes its markers. Of two processes that start together, one does it. */
@@ -72,7 +73,7 @@ final class ArmedMarkers {
                     Files.deleteIfExists(marker);
                 }
             }
-            EventFile.syncDirectory(directory);
+            DurableFile.syncDirectory(directory);
         } catch (OverlappingFileLockException reportedByAnotherThread) {
             // A node of a local cluster may run both writers in one JVM, and the other one holds the lock.
         }

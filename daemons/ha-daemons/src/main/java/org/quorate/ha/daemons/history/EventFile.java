@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.quorate.ha.history.HaHistoryEntry;
+import org.quorate.posix.file.DurableFile;
 
 /** The event file of one process. When it is full, it replaces the file with the suffix {@code .1}. */
 final class EventFile {
@@ -41,7 +42,7 @@ final class EventFile {
             }
             file.force(false);
             if (size == 0) {
-                syncDirectory(path.resolveSibling("."));
+                DurableFile.syncDirectory(path.resolveSibling("."));
             }
         }
     }
@@ -50,11 +51,5 @@ final class EventFile {
     private static boolean endsInsideLine(FileChannel file, long size) throws IOException {
         ByteBuffer last = ByteBuffer.allocate(1);
         return size > 0 && file.read(last, size - 1) == 1 && last.get(0) != '\n';
-    }
-
-    static void syncDirectory(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory)) {
-            channel.force(true);
-        }
     }
 }

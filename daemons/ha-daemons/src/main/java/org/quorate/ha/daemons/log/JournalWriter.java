@@ -7,6 +7,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.quorate.base.log.Level;
+import org.quorate.posix.local.Syslog;
 
 /**
  * Writes lines with their priorities, as systemd's journal reads them from a service. It has its own thread, because a
@@ -55,16 +56,7 @@ public final class JournalWriter implements AutoCloseable {
         if (lost > 0) {
             print(out, new Line(Level.WARNING, lost + " lines were dropped, because the journal did not accept them"));
         }
-        int priority = switch (line.level) {
-            case EMERG -> 0;
-            case ALERT -> 1;
-            case CRIT -> 2;
-            case ERROR -> 3;
-            case WARNING -> 4;
-            case NOTICE -> 5;
-            case INFO -> 6;
-            case DEBUG, TRACE -> 7;
-        };
+        int priority = Syslog.severity(line.level);
         line.text.lines().forEach(part -> out.println("<" + priority + ">" + part));
         out.flush();
     }
