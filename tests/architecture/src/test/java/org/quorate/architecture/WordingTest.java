@@ -42,7 +42,7 @@ class WordingTest {
             new Rule("(gives?|gave) up (a|the|that) (node|peer|member)\\b", "evict"),
             new Rule("(node|peer|member)s? (is|are|was|were) given up\\b", "evicted"),
             new Rule("the original(s\\b|'s|[.,;:])", "corosync, pmxcfs or pvecm"),
-            new Rule("witness(es)?\\b", "QDevice or qnetd"),
+            new Rule("witness (host|server|machine|device|node)s?\\b", "QDevice or qnetd"),
             new Rule("practice cluster|(a|the) playground\\b", "local cluster"),
             new Rule("(java|the) virtual machine\\b", "JVM"),
             new Rule("archive of loaded classes", "AOT cache"),

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -234,11 +233,14 @@ public final class QdeviceSimulation implements SimulationObserver {
             caller.accept(Optional.empty());
             return;
         }
-        CompletableFuture<Optional<WitnessRecord>> answer = new CompletableFuture<>();
-        Runnable hangUp = () -> answer.complete(Optional.empty());
-        process.simulatedEventLoop.onEnd.add(hangUp);
-        var _ = answer.thenAccept(caller).thenRun(() -> process.simulatedEventLoop.onEnd.remove(hangUp));
-        process.simulatedEventLoop.post(() -> process.qdeviceStateMachine.askWitness(request, answer::complete));
+        SimulatedEventLoop loop = process.simulatedEventLoop;
+        Runnable hangUp = () -> caller.accept(Optional.empty());
+        loop.onEnd.add(hangUp);
+        loop.post(() -> process.qdeviceStateMachine.askWitness(request, answer -> {
+            if (loop.onEnd.remove(hangUp)) {
+                caller.accept(answer);
+            }
+        }));
     }
 
     /** Returns whether the QDevice of each running node works, and so does each qnetd. */

@@ -55,7 +55,8 @@ final class SimulatedEventLoop {
             List.copyOf(connections).forEach(SimulatedTcpEndpoint::close);
         }
         isAlive = false;
-        List.copyOf(onEnd).forEach(Runnable::run);
+        onEnd.forEach(Runnable::run);
+        onEnd.clear();
     }
 
     void post(Runnable input) {
