@@ -118,6 +118,12 @@ public final class CorosyncConfGuard {
             }
         } else if (revision.isOlderThan(present)) {
             logRefusal("local corosync.conf is newer");
+        } else if (revision.version() == present.version() && check.strandsThisNode(revision, present)) {
+            // Somebody has renumbered the node by hand, and could not write the tree for want of quorum.
+            logRefusal(
+                    name(revision) + " was not installed, because it gives this node an address that the machine lacks,"
+                            + " and '" + file
+                            + "' has the same version with another one: correct /etc/pve/corosync.conf and raise config_version");
         } else if (present.isEmpty() || mayBeInstalled(revision)) {
             judge(revision, present, reload, now);
         }

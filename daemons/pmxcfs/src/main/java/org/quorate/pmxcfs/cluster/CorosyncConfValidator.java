@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.IpAddress;
 import org.quorate.config.TotemParameters;
 import org.quorate.config.VotingConfig;
 import org.quorate.config.cmap.Cmap;
@@ -118,6 +119,25 @@ final class CorosyncConfValidator {
     /** Returns whether both revisions name the same secondary key file, or none. They differ between the steps of a key rotation. */
     boolean haveSameSecondaryKey(CorosyncConfRevision one, CorosyncConfRevision other) {
         return secondaryKeyFile(one).equals(secondaryKeyFile(other));
+    }
+
+    /** Returns whether the revision changes an address of this node to one that no interface has. */
+    boolean strandsThisNode(CorosyncConfRevision revision, CorosyncConfRevision present) {
+        List<IpAddress> kept = ownAddresses(present);
+        List<IpAddress> configured = as(nodeName, revision.content()).interfaceAddresses();
+        return !kept.isEmpty()
+                && ownAddresses(revision).stream()
+                        .anyMatch(address ->
+                                !kept.contains(address) && configured.stream().noneMatch(address::isSameAddress));
+    }
+
+    private List<IpAddress> ownAddresses(CorosyncConfRevision revision) {
+        return ConfigurationReader.read(path, as(nodeName, revision.content()))
+                        instanceof ConfigurationResult.Accepted accepted
+                ? accepted.configuration().cluster().localMember().addresses().stream()
+                        .flatMap(Optional::stream)
+                        .toList()
+                : List.of();
     }
 
     private Optional<String> secondaryKeyFile(CorosyncConfRevision revision) {

@@ -737,4 +737,31 @@ class CorosyncConfGuardTest {
         pass(2);
         assertThat(all).extracting(Node::version).containsExactly(2L, 2L, 1L);
     }
+
+    @Test
+    void anAddressThatTheMachineLacksIsNotWrittenBackOverAnEditOfTheSameVersion() throws IOException {
+        Node node = node("n1");
+        CorosyncConfFixture old = CorosyncConfFixture.GOOD;
+        byte[] renumbered =
+                old.withNodes(old.nodes().replace("10.77.", "10.88.")).bytes();
+        Files.write(node.file, renumbered);
+
+        node.guard.follow(old.bytes(), true, now);
+        assertThat(node.content()).isEqualTo(renumbered);
+        assertThat(node.lines).anyMatch(line -> line.contains("an address that the machine lacks"));
+
+        // A higher version may prepare a move that is still to come.
+        node.guard.follow(old.withVersion(2).bytes(), true, now);
+        assertThat(node.content()).isEqualTo(old.withVersion(2).bytes());
+    }
+
+    @Test
+    void anAddressThatTheMachineHasReplacesAWrongOneOfTheSameVersion() throws IOException {
+        Node node = node("n1");
+        byte[] right = CorosyncConfFixture.GOOD
+                .withNodes(CorosyncConfFixture.GOOD.nodes().replace("10.77.", "127.0."))
+                .bytes();
+        node.guard.follow(right, true, now);
+        assertThat(node.content()).isEqualTo(right);
+    }
 }
