@@ -173,12 +173,25 @@ public record CorosyncSettings(Map<String, String> values) {
                 .toList();
     }
 
-    /** Formats the first three of these keys with their values, for a message. */
-    public String quote(List<String> keys) {
+    /** Describes the entries of the node list that the other one lacks, or has with other values. */
+    public List<String> nodesNotIn(CorosyncSettings other) {
+        return nodes().stream()
+                .filter(node -> !other.nodes().contains(node))
+                .map(node -> node.name() + " as node " + node.id() + " at "
+                        + String.join(" ", node.addresses().values()) + " with "
+                        + TextFormatting.count(node.votes(), "vote"))
+                .sorted()
+                .toList();
+    }
+
+    /** Formats the first three of these keys with their values, for a message that compares them with the other settings. */
+    public String quote(List<String> keys, CorosyncSettings other) {
+        List<String> entries = nodesNotIn(other).stream().limit(3).toList();
         return TextFormatting.all(keys.stream()
                 .limit(3)
                 .map(key -> key.equals("nodelist")
                         ? "a list of " + nodes().size() + " nodes"
+                                + (entries.isEmpty() ? "" : " (" + String.join(", ", entries) + ')')
                         : key + ' ' + values.getOrDefault(key, "not set"))
                 .toList());
     }

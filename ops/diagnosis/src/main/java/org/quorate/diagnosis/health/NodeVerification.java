@@ -215,8 +215,8 @@ public final class NodeVerification {
                     "the configuration in force on " + node + " is not the one in " + file,
                     wanted.nodes().isEmpty()
                             ? file + " is missing there, or cannot be parsed"
-                            : "the file has " + wanted.quote(keys) + ", but corosync uses "
-                                    + ring.settings().quote(keys),
+                            : "the file has " + wanted.quote(keys, ring.settings()) + ", but corosync uses "
+                                    + ring.settings().quote(keys, wanted),
                     SystemdUnitFacts.ENGINE,
                     Part.CONF_IN_FORCE.of(id),
                     Part.CONSISTENCY.of(id));

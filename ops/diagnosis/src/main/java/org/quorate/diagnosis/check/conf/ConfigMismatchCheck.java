@@ -26,7 +26,12 @@ public final class ConfigMismatchCheck extends HealthCheck {
             CorosyncSettings own = whole.node().facts().written();
             CorosyncSettings model = whole.model().facts().written();
             List<String> keys = own.differences(model);
-            new NodeMismatch(whole.node(), own.quote(keys), whole.model(), model.quote(keys), whole.agreeing())
+            new NodeMismatch(
+                            whole.node(),
+                            own.quote(keys, model),
+                            whole.model(),
+                            model.quote(keys, own),
+                            whole.agreeing())
                     .blameConf(
                             exam,
                             AffectedComponent.Setting.ALL,

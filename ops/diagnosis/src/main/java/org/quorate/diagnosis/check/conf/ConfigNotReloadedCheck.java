@@ -51,8 +51,8 @@ public final class ConfigNotReloadedCheck extends HealthCheck {
             if (!keys.isEmpty()) {
                 FindingBuilder findingBuilder = exam.reportCause(
                                 node, "the running configuration of " + node + " differs from its corosync.conf")
-                        .because("the file has " + written.quote(keys) + ", but corosync is using "
-                                + ring.settings().quote(keys))
+                        .because("the file has " + written.quote(keys, ring.settings()) + ", but corosync is using "
+                                + ring.settings().quote(keys, written))
                         .about(Part.CONF_IN_FORCE.of(node.id()));
                 List<String> complaints = complaints(node);
                 findingBuilder.because(complaints);

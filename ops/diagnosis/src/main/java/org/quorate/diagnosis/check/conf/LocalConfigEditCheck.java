@@ -49,12 +49,12 @@ public final class LocalConfigEditCheck extends HealthCheck {
                         Severity.WARNING,
                         edited.size() == 1 ? first.id() : 0,
                         "the local corosync.conf of " + TextFormatting.all(edited) + " differs from " + SharedTree.CONF)
-                .because(first.name() + " has " + conf.settings().quote(keys) + ", /etc/pve has "
-                        + shared.settings().quote(keys))
+                .because(first.name() + " has " + conf.settings().quote(keys, shared.settings()) + ", /etc/pve has "
+                        + shared.settings().quote(keys, conf.settings()))
                 .because("its file was changed at " + exam.when(first, conf.changedMs())
                         + (conf.settings().version() > shared.settings().version()
                                 ? "; with its higher config_version it does not receive the cluster's next change"
-                                : "; pmxcfs will overwrite it"));
+                                : "; pmxcfs may overwrite it"));
         if (edited.stream()
                 .allMatch(node ->
                         shared.settings().differences(node.facts().settings()).isEmpty())) {

@@ -1,9 +1,6 @@
 package org.quorate.diagnosis.check.conf;
 
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
@@ -26,8 +23,8 @@ public final class NodeListMismatchCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        for (NodeMismatch whole :
-                NodeMismatch.aboutConf(exam, conf -> entries(conf).toString())) {
+        for (NodeMismatch whole : NodeMismatch.aboutConf(
+                exam, conf -> conf.nodesNotIn(CorosyncSettings.NONE).toString())) {
             if (whole.model().facts().written().nodes().stream()
                     .noneMatch(each -> each.name().equals(whole.node().name()))) {
                 whole.report(
@@ -40,8 +37,8 @@ public final class NodeListMismatchCheck extends HealthCheck {
                                 "If the node was removed, run 'quorate pvecm leave' on it to make it a standalone machine.");
                 continue;
             }
-            Set<String> own = entries(whole.node().facts().written());
-            Set<String> model = entries(whole.model().facts().written());
+            CorosyncSettings own = whole.node().facts().written();
+            CorosyncSettings model = whole.model().facts().written();
             FindingBuilder findingBuilder = new NodeMismatch(
                             whole.node(), only(own, model), whole.model(), only(model, own), whole.agreeing())
                     .blameConf(exam, AffectedComponent.Setting.NODE_LIST, "node list");
@@ -54,17 +51,8 @@ public final class NodeListMismatchCheck extends HealthCheck {
         }
     }
 
-    private static Set<String> entries(CorosyncSettings conf) {
-        return conf.nodes().stream()
-                .map(node -> node.name() + " as node " + node.id() + " at "
-                        + String.join(" ", node.addresses().values()) + " with "
-                        + TextFormatting.count(node.votes(), "vote"))
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static String only(Set<String> these, Set<String> notThose) {
-        List<String> entries =
-                these.stream().filter(entry -> !notThose.contains(entry)).toList();
+    private static String only(CorosyncSettings these, CorosyncSettings notThose) {
+        List<String> entries = these.nodesNotIn(notThose);
         return entries.isEmpty() ? "no such entry" : TextFormatting.all(entries);
     }
 }

@@ -74,11 +74,10 @@ public final class SharedConfigNotAppliedCheck extends HealthCheck {
         }
         CorosyncSettings running = shared.source().facts().settings();
         List<String> keys = differences(shared, shared.source());
-        String comparison = "it has " + wanted.quote(keys) + ", but the cluster runs with "
-                + (keys.getFirst().startsWith("logging.")
-                                ? shared.source().facts().written()
-                                : running)
-                        .quote(keys);
+        CorosyncSettings inForce =
+                keys.getFirst().startsWith("logging.") ? shared.source().facts().written() : running;
+        String comparison =
+                "it has " + wanted.quote(keys, inForce) + ", but the cluster runs with " + inForce.quote(keys, wanted);
         List<String> refusals = members.stream()
                 .flatMap(node -> refusal(node, wanted.version()).stream())
                 .distinct()

@@ -45,8 +45,8 @@ public final class UnpublishedDraftCheck extends HealthCheck {
                 .because(
                         draft.settings().nodes().isEmpty()
                                 ? "it is not a valid corosync.conf"
-                                : "it has " + draft.settings().quote(keys) + ", corosync.conf has "
-                                        + shared.settings().quote(keys))
+                                : "it has " + draft.settings().quote(keys, shared.settings()) + ", corosync.conf has "
+                                        + shared.settings().quote(keys, draft.settings()))
                 .suggestFix(
                         "Delete the copy, or give it a config_version above "
                                 + shared.settings().version()

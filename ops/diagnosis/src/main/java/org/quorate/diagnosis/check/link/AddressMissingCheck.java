@@ -4,6 +4,8 @@ import static org.quorate.diagnosis.finding.FixSteps.change;
 import static org.quorate.diagnosis.finding.FixSteps.read;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.InterfaceFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
@@ -22,7 +24,7 @@ public final class AddressMissingCheck extends HealthCheck {
         super("QR-LINK-002", DoctorCheckStage.NETWORK, "A node's link address is missing", """
                 No interface on the machine has the address that the node list gives it for a link. corosync does
                 not report this. Often the address came from DHCP, or was never added to the persistent network
-                configuration.
+                configuration. If the whole cluster has moved to another subnet, use 'pvecm address renumber'.
                 """);
     }
 
@@ -74,8 +76,25 @@ public final class AddressMissingCheck extends HealthCheck {
                 }
             }
         }
+        // No node is known to be in that network any more, so it may be the node list that is out of date.
+        String assign = "Assign the address to the interface in that network.";
+        String renumber = "If the cluster has moved to another subnet, run 'pvecm address renumber " + address
+                + "=NEW ...' on every node, with a pair for each address that has changed.";
+        Optional<String> moved = unlistedAddressOfName(node.facts());
+        moved.ifPresent(now -> finding.because("its host name resolves to " + now + ", which it has"));
         finding.suggestFix(
-                "Assign the address to the interface in that network. This command lists the interfaces.",
+                (moved.isPresent() ? renumber + " Otherwise, assign the old address again." : assign + ' ' + renumber)
+                        + " This command lists the interfaces.",
                 read("ip -brief address").on(node.id()));
+    }
+
+    private static Optional<String> unlistedAddressOfName(NodeFacts facts) {
+        return Stream.ofNullable(facts.identity())
+                .flatMap(identity -> identity.addresses().stream())
+                .filter(address -> facts.adapters().stream()
+                        .anyMatch(each -> each.addresses().containsKey(address)))
+                .filter(address -> facts.settings().nodes().stream()
+                        .noneMatch(each -> each.addresses().containsValue(address)))
+                .findFirst();
     }
 }
