@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
+import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.api.ClusterApi;
@@ -25,7 +26,10 @@ import org.quorate.management.change.LinkChange;
 import org.quorate.management.change.NodeRemoval;
 import org.quorate.management.change.NodeRename;
 import org.quorate.management.change.QdeviceSetup;
+import org.quorate.management.change.Renumbering;
 import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.firewall.FirewallAllowList;
+import org.quorate.management.firewall.PacketFilter;
 import org.quorate.management.host.Durability;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
@@ -200,6 +204,7 @@ public final class Pvecm {
             case UPDATECERTS ->
                 change(verb, () -> new CertificateUpdate(managedHost).run(validatedParameters, terminal));
             case ADDRESS_ADD, ADDRESS_CHANGE, ADDRESS_REMOVE -> change(verb, () -> changeLink(verb, call));
+            case ADDRESS_RENUMBER -> change(verb, () -> renumber(call.rest()));
             case QDEVICE_SETUP -> change(verb, new QdeviceSetup(managedHost, validatedParameters, terminal)::setUp);
             case QDEVICE_REMOVE -> change(verb, new QdeviceSetup(managedHost, validatedParameters, terminal)::remove);
             case QDEVICE_STATUS -> {
@@ -239,7 +244,7 @@ public final class Pvecm {
 
     private static Durability durabilityOf(PvecmSubcommand change) {
         return switch (change) {
-            case KEYGEN, UPDATECERTS -> Durability.NONE;
+            case KEYGEN, UPDATECERTS, ADDRESS_RENUMBER -> Durability.NONE;
             case ADDNODE, DELNODE, EXPECTED, QDEVICE_REMOVE -> Durability.BEST_EFFORT;
             default -> Durability.REQUIRED;
         };
@@ -359,6 +364,23 @@ public final class Pvecm {
                 case ADDRESS_ADD -> change.add(link, addresses);
                 case ADDRESS_CHANGE -> change.move(link, addresses);
                 default -> change.remove(link);
+            }
+        }
+    }
+
+    /** The rules of {@code quorate firewall} follow only if corosync's unit loads them, because their options are not stored. */
+    private void renumber(List<String> pairs) throws IOException {
+        new Renumbering(managedHost).run(Renumbering.pairs(pairs), terminal);
+        FirewallAllowList needed =
+                new FirewallAllowList().guardRing(managedHost.configuration(StandardPaths.COROSYNC_CONF), List.of());
+        for (PacketFilter filter : PacketFilter.inUse(terminal)) {
+            List<String> blocked = filter.loaded()
+                    .map(rules -> rules.allowList().blocked(needed))
+                    .orElse(List.of());
+            if (!blocked.isEmpty()) {
+                throw new OperationException(
+                        "this node is renumbered, but its firewall blocks " + String.join(", ", blocked)
+                                + "; run 'quorate firewall --apply' again with your options, and save the rules where you load them at boot");
             }
         }
     }

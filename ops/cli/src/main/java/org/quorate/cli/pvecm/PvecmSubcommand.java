@@ -46,6 +46,7 @@ public enum PvecmSubcommand implements ProxmoxSyntax.Command {
     ADDRESS_ADD("address add", LinkChange.PARAMETERS),
     ADDRESS_CHANGE("address change", LinkChange.PARAMETERS),
     ADDRESS_REMOVE("address remove", LinkChange.PARAMETERS),
+    ADDRESS_RENUMBER("address renumber", ParameterSchema.NONE),
     API("api", ParameterSchema.NONE.required("method", ParameterFormat.TEXT).required("path", ParameterFormat.TEXT)),
     CATCHUP("catchup", ParameterSchema.NONE),
     INVITE("invite", ParameterSchema.NONE.optional("minutes", ParameterFormat.integer(1, 7 * 24 * 60))),
@@ -112,7 +113,7 @@ public enum PvecmSubcommand implements ProxmoxSyntax.Command {
         List<String> required = plain.isEmpty() && values.containsKey("invite") && !values.containsKey("use_ssh")
                 ? List.of()
                 : parameterSchema.required();
-        boolean needsRest = this == ADDRESS_ADD || this == ADDRESS_CHANGE;
+        boolean needsRest = this == ADDRESS_ADD || this == ADDRESS_CHANGE || this == ADDRESS_RENUMBER;
         if (plain.size() < required.size() + (needsRest ? 1 : 0)) {
             throw new OperationException(OperationException.Kind.PARAMETER, "not enough arguments");
         }

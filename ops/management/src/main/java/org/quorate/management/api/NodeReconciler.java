@@ -12,6 +12,7 @@ import org.quorate.management.OperatorConsole;
 import org.quorate.management.change.ExpectedVotesOverride;
 import org.quorate.management.change.NodeRename;
 import org.quorate.management.change.QdeviceCertificateSync;
+import org.quorate.management.change.Renumbering;
 import org.quorate.management.ha.HaManagerUnits;
 import org.quorate.management.host.ClusterWideLock;
 import org.quorate.management.host.CorosyncConfTransaction;
@@ -99,6 +100,8 @@ public final class NodeReconciler {
                 () -> ifFree(
                         !ClusterWideLock.noted(managedHost).isEmpty() && etcPve.isQuorate(),
                         () -> ClusterWideLock.releaseAll(managedHost, log)));
+        Renumbering renumbering = new Renumbering(managedHost);
+        attempt("publishing the new addresses", () -> ifFree(renumbering.canFinish(), () -> renumbering.finish(log)));
         attempt("setting up the QDevice", () -> ifFree(qdevice.isBehind(), () -> qdevice.follow(log)));
         InheritedSshKeys inherited = new InheritedSshKeys(managedHost);
         attempt(

@@ -59,6 +59,10 @@ public final class LinkChange implements AutoCloseable {
         if (!conf.totem("transport", "knet").equals("knet")) {
             throw new OperationException("links can be changed at run time only with the knet transport");
         }
+        if (managedHost.ring().lacksQuorum()) {
+            throw new OperationException("All nodes must be online! If they cannot reach each other because their"
+                    + " addresses have changed, use 'pvecm address renumber'.");
+        }
         new ConfigRolloutVerifier(managedHost).requireOnline(conf);
         new HaPreconditions(managedHost).requireManagedGuards();
         return conf;

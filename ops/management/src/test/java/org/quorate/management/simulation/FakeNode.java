@@ -49,7 +49,7 @@ final class FakeNode {
     /** Identifies the machine, also after it has been renamed. */
     final String label;
 
-    final List<IpAddress> addresses;
+    List<IpAddress> addresses;
     final NavigableMap<String, FakeFileEntry> disk;
     final FakeFiles files = new FakeFiles(this, this);
     final FakePmxcfs pmxcfs = new FakePmxcfs(this);
