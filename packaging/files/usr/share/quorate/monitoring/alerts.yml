@@ -3,7 +3,10 @@ groups:
   - name: quorate
     rules:
       - alert: QuorateNodeUnreachable
-        expr: up == 0 and on (job, instance) last_over_time(quorate_node_info[1d])
+        expr: |
+          up == 0 and on (job, instance) (
+            last_over_time(quorate_node_info[1d]) unless on (cluster, node) label_replace(
+              (quorate_peer_off == 1) * on (job, instance) group_left (cluster) quorate_node_info, "node", "$1", "peer", "(.*)"))
         for: 2m
         labels: {severity: warning}
         annotations:
@@ -40,7 +43,7 @@ groups:
           summary: "{{ $labels.instance }} loses quorum if one more vote is lost"
 
       - alert: QuoratePeerMissing
-        expr: quorate_peer_member == 0
+        expr: quorate_peer_member == 0 unless quorate_peer_off == 1
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -35,7 +35,7 @@ public final class ClusterVerification {
                 .filter(finding -> finding.severity() == Severity.FAILURE)
                 .forEach(finding -> faults.add(finding.headline() + " (" + finding.code() + "); see 'quorate doctor'"));
         cluster.answers().stream()
-                .filter(answer -> !NodeVerification.isPossible(answer))
+                .filter(answer -> !NodeVerification.isPossible(answer) && !cluster.isOff(answer.id()))
                 .forEach(answer -> faults.add("the doctor lacks facts about " + cluster.title(answer.id())
                         + (answer.failure().isEmpty() ? "" : ": " + answer.failure())));
         for (RespondingNode node : cluster.nodes()) {

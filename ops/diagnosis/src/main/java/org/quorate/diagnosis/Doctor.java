@@ -91,7 +91,8 @@ public final class Doctor {
         Acknowledgements acknowledgements = Acknowledgements.of(cluster);
         return cluster.own().facts().unknown().isEmpty()
                 && cluster.answers().stream()
-                        .filter(answer -> !answer.failure().equals(NodeQueryResult.NOT_QUERIED))
+                        .filter(answer ->
+                                !answer.failure().equals(NodeQueryResult.NOT_QUERIED) && !cluster.isOff(answer.id()))
                         .filter(answer -> answer.facts() != null
                                 || !acknowledgements.covers(Acknowledgements.NODE_NOT_QUERIED, answer.id()))
                         .allMatch(NodeVerification::isPossible);
@@ -128,6 +129,9 @@ public final class Doctor {
     private static List<String> unknown(ClusterFacts cluster) {
         List<String> lines = new ArrayList<>();
         for (NodeQueryResult nodeQueryResult : cluster.answers()) {
+            if (cluster.isOff(nodeQueryResult.id())) {
+                continue;
+            }
             String node = cluster.title(nodeQueryResult.id());
             if (nodeQueryResult.facts() == null) {
                 lines.add("the state of " + node + ": " + nodeQueryResult.failure());

@@ -62,7 +62,9 @@ public final class DoctorReportFormatter {
     private static String state(ClusterFacts cluster, NodeQueryResult nodeQueryResult) {
         NodeFacts facts = nodeQueryResult.facts();
         if (facts == null) {
-            return "unknown" + (cluster.isIn(nodeQueryResult.id()) ? ", but in the membership" : "");
+            return cluster.isOff(nodeQueryResult.id())
+                    ? "off on purpose"
+                    : "unknown" + (cluster.isIn(nodeQueryResult.id()) ? ", but in the membership" : "");
         }
         RingFacts ring = facts.ring();
         if (ring == null) {

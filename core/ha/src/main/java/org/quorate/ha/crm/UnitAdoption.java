@@ -25,11 +25,11 @@ final class UnitAdoption {
         if (round.status.services.values().stream().noneMatch(entry -> entry.runState == RunState.PROBING)) {
             return missing;
         }
-        List<String> asked = round.env.view().members().keySet().stream()
-                .filter(isConfirmedOff.negate())
-                .toList();
         round.status.services.forEach((sid, entry) -> {
             if (entry.runState == RunState.PROBING) {
+                List<String> asked = round.env.view().members().keySet().stream()
+                        .filter(node -> !isConfirmedOff.test(node) && !isExcusedByMark(round, sid, node))
+                        .toList();
                 List<String> silent = round.env.view().members().keySet().stream()
                         .filter(node -> asked.contains(node) || mayStartAtBoot(round, sid, node))
                         .filter(node -> answer(round, node, entry).isEmpty())
@@ -48,6 +48,14 @@ final class UnitAdoption {
             }
         });
         return missing;
+    }
+
+    /** The mark must not stand in for fencing, so it does not count for a service that was removed from HA while the node had it. */
+    private static boolean isExcusedByMark(Round round, String sid, String node) {
+        return !round.env.view().isPresent(node)
+                && round.env.store().isMarkedOff(node)
+                && round.reports.of(node).results().values().stream()
+                        .noneMatch(result -> result.sid().equals(sid));
     }
 
     /** A node that is off runs nothing now. But it has not blocked the unit, and would start an enabled one before it hears of HA. */

@@ -55,6 +55,11 @@ public interface HaStore {
         return Map.of();
     }
 
+    /** Returns whether the operator has marked the node as off on purpose. That is no proof for fencing. */
+    default boolean isMarkedOff(String node) {
+        return false;
+    }
+
     default ShutdownOrder readShutdownOrder() {
         return ShutdownOrder.parse("");
     }

@@ -45,6 +45,7 @@ public final class PveStore implements HaStore {
     public static final String CONFIRMATIONS = "ha/confirmed_off";
 
     public static final String SHUTDOWN = "ha/shutdown";
+    public static final String OFF_MARKS = "priv/off-nodes";
     public static final String LEASE_KEY = "priv/ha-lease.key";
 
     private static final String LOCK = "domain-ha";
@@ -230,6 +231,11 @@ public final class PveStore implements HaStore {
     @Override
     public OptionalLong modificationTime(String path) {
         return files.modificationTime(path);
+    }
+
+    @Override
+    public boolean isMarkedOff(String node) {
+        return files.read(OFF_MARKS + '/' + node).isPresent();
     }
 
     @Override

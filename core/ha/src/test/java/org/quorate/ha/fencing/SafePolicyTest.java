@@ -286,6 +286,44 @@ class SafePolicyTest {
     }
 
     @Test
+    void aNewUnitDoesNotWaitForANodeThatIsOffOnPurposeUnlessItMayStartThere() {
+        cluster.node("n3").powerOff();
+        cluster.write(PveStore.OFF_MARKS + "/n3", "absent\n");
+        cluster.add(UNIT, "");
+        cluster.run(400);
+        assertThat(cluster.runningOn(UNIT)).isEmpty();
+
+        SectionFile units = cluster.store().read(SectionFormat.UNITS);
+        cluster.store().write(units.with(units.get(UNIT).orElseThrow().with("disabled-on", "n3")));
+        assertThat(awaitAwayFrom(UNIT, "n3")).isLessThan(30);
+    }
+
+    @Test
+    void addingAUnitAgainDoesNotTurnTheMarkIntoAProof() {
+        cluster.node("n3").running.add(UNIT);
+        cluster.add(UNIT, "");
+        cluster.run(120);
+        SectionFile units = cluster.store().read(SectionFormat.UNITS);
+        cluster.add(VM, "n1");
+        cluster.node("n3").connected = false;
+        cluster.write(PveStore.OFF_MARKS + "/n3", "absent\n");
+        cluster.store().write(units.without(UNIT));
+        cluster.runUntil(() -> !cluster.status().services.containsKey(UNIT));
+        cluster.store().write(units.with(units.get(UNIT).orElseThrow().with("disabled-on", "n3")));
+        cluster.run(400);
+        assertThat(requireNonNull(cluster.status().fencing).unprobed()).containsExactly("n3");
+    }
+
+    @Test
+    void theMarkOfANodeThatIsOffOnPurposeIsNoProofForFencing() {
+        runGuestOn("n3");
+        cluster.write(PveStore.OFF_MARKS + "/n3", "absent\n");
+        cluster.node("n3").connected = false;
+        assertThat(awaitAwayFrom(VM, "n3")).isGreaterThanOrEqualTo(100);
+        assertThat(cluster.doubleRuns).isEmpty();
+    }
+
+    @Test
     void aNodeWithoutAWatchdogGetsNoServiceAndIsNeverMaster() {
         cluster.node("n1").hasWatchdog = false;
         runGuestOn("n3");

@@ -23,7 +23,7 @@ import org.quorate.diagnosis.finding.Severity;
  * What one run of the doctor has found, and what it may have missed.
  *
  * @param atMs in ms since the epoch
- * @param findings the failures, and the warnings that nobody has acknowledged
+ * @param findings the failures, the warnings that nobody has acknowledged, and the note that no vote is left to spare
  * @param muted the groups of the findings that persist, but are acknowledged or folded under a cause
  * @param absentNodes the ids of the listed nodes that are no members
  * @param gaps the missing facts: {@code ID/} for all of a node, and {@code ID/PROBE} for a part
@@ -39,9 +39,14 @@ public record Examination(
     private static final Pattern CODE = Pattern.compile("QR-[A-Z]+-\\d+");
 
     private static final String NODE_NOT_MEMBER = "QR-NODE-008";
+    private static final String NO_VOTE_TO_SPARE = "QR-QUORUM-004";
 
     /** A finding as an alert needs it. */
-    public record Sighting(FindingKey key, boolean isFailure, String nodeName, String headline, List<String> details) {}
+    public record Sighting(FindingKey key, Severity severity, String nodeName, String headline, List<String> details) {
+        boolean isFailure() {
+            return severity == Severity.FAILURE;
+        }
+    }
 
     /** Runs the doctor. Answers that are not authenticated count as missing, so an impostor cannot write an alert. */
     public static Examination of(ClusterFacts collected) {
@@ -64,7 +69,8 @@ public record Examination(
                 .filter(id -> cluster.answers().size() > 1 && !cluster.isIn(id))
                 .collect(Collectors.toSet());
         Set<String> gaps = new TreeSet<>();
-        cluster.answers()
+        cluster.answers().stream()
+                .filter(answer -> !cluster.isOff(answer.id()))
                 .forEach(answer -> missingParts(answer.facts()).forEach(part -> gaps.add(answer.id() + "/" + part)));
         if (report.notes().stream()
                 .anyMatch(note ->
@@ -73,9 +79,12 @@ public record Examination(
         }
         // A check that has failed is listed with its code.
         report.unknown().forEach(line -> CODE.matcher(line).results().forEach(code -> gaps.add(code.group())));
+        Stream<Finding> margin = report.notes().stream()
+                .filter(note ->
+                        note.code().equals(NO_VOTE_TO_SPARE) && !acknowledgements.covers(note.code(), note.node()));
         return new Examination(
                 cluster.nowMs(),
-                report.findings().stream()
+                Stream.concat(report.findings().stream(), margin)
                         .map(finding -> sighting(finding, cluster))
                         .toList(),
                 muted,
@@ -109,7 +118,7 @@ public record Examination(
         details.add("Run 'quorate doctor' for the current state and the fix.");
         return new Sighting(
                 keyOf(finding),
-                finding.severity() == Severity.FAILURE,
+                finding.severity(),
                 cluster.answer(finding.node()).map(NodeQueryResult::name).orElse(""),
                 finding.headline(),
                 details);
@@ -125,7 +134,7 @@ public record Examination(
         for (Sighting other : findings) {
             if (other.key.group().equals(key.group())) {
                 obstacles.add(other.key.variant());
-            } else if (other.isFailure) {
+            } else if (other.isFailure()) {
                 obstacles.add(other.key.group());
             }
         }

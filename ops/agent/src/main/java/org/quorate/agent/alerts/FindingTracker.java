@@ -88,7 +88,11 @@ final class FindingTracker {
         if (known.contains(key) || variants >= MAX_VARIANTS || known.size() >= MAX_OPEN) {
             return;
         }
-        String severity = finding.isFailure() ? Alert.FAILURE : Alert.WARNING;
+        String severity = switch (finding.severity()) {
+            case FAILURE -> Alert.FAILURE;
+            case WARNING -> Alert.WARNING;
+            case NOTE -> Alert.NOTE;
+        };
         // The first of a group is confirmed by any variant, so that no change of wording can keep it from being raised.
         String candidate = key.group() + ' ' + severity + (variants == 0 ? "" : key.variant());
         if (nowMs - firstSeenMs.computeIfAbsent(candidate, _ -> nowMs) < RAISE_AFTER_MS) {

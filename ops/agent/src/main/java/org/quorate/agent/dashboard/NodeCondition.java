@@ -51,6 +51,10 @@ record NodeCondition(NodeQueryResult node, StatusLevel level, List<Part> parts, 
     }
 
     private static NodeCondition of(NodeQueryResult node, ClusterFacts facts) {
+        if (facts.isOff(node.id())) {
+            return new NodeCondition(
+                    node, StatusLevel.OK, List.of(new Part(MACHINE, StatusLevel.NOTE, "off")), "it is off on purpose");
+        }
         List<Condition> conditions = Stream.of(
                         machine(node, facts), engine(node, facts), ring(node, facts), files(node, facts))
                 .filter(Objects::nonNull)

@@ -29,6 +29,7 @@ enum PrometheusMetric {
     QUORATE_VOTES("Votes by type: expected, present, needed.", "type"),
     QUORATE_MEMBERS("Number of nodes in this node's membership."),
     QUORATE_PEER_MEMBER("Whether a peer from the node list is in this node's membership.", "peer", "peer_id"),
+    QUORATE_PEER_OFF("Whether a peer is absent and marked as off on purpose.", "peer", "peer_id"),
     QUORATE_DEVICE_VOTING("Whether the configured QDevice votes for this partition."),
     QUORATE_DEVICE_CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS("Time at which this node's QDevice certificate expires."),
     QUORATE_MEMBERSHIP_CHANGES_TOTAL("Membership changes by cause, counted from the event log.", "cause"),

@@ -44,7 +44,7 @@ final class RingMetrics {
         if (ring == null) {
             return;
         }
-        addMembership(node.nodeId(), ring, samples);
+        addMembership(node, ring, samples);
         addCounters(ring.counters(), samples);
         long token = ring.settings().number("totem.token");
         if (token > 0) {
@@ -65,14 +65,16 @@ final class RingMetrics {
         }
     }
 
-    private static void addMembership(long own, RingFacts ring, ScrapeSamples samples) {
+    private static void addMembership(NodeFacts node, RingFacts ring, ScrapeSamples samples) {
         samples.add(PrometheusMetric.QUORATE_HAS_QUORUM, ring.quorate());
         samples.add(PrometheusMetric.QUORATE_MEMBERS, ring.members().size());
         for (CorosyncSettings.ConfiguredNode peer : ring.settings().nodes()) {
-            if (peer.id() != own) {
+            if (peer.id() != node.nodeId()) {
+                boolean isMember = ring.members().contains(peer.id());
+                samples.add(PrometheusMetric.QUORATE_PEER_MEMBER, isMember, peer.name(), peer.id());
                 samples.add(
-                        PrometheusMetric.QUORATE_PEER_MEMBER,
-                        ring.members().contains(peer.id()),
+                        PrometheusMetric.QUORATE_PEER_OFF,
+                        !isMember && node.marksOff(peer.name()),
                         peer.name(),
                         peer.id());
             }

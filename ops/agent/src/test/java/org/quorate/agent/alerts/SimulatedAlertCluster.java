@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.finding.Severity;
 
 /** Alert nodes in virtual time. Requests, examinations and deliveries take random times, so the rounds interleave. */
 final class SimulatedAlertCluster {
@@ -59,7 +60,12 @@ final class SimulatedAlertCluster {
     }
 
     void find(String code, boolean isFailure, String headline) {
-        findings.add(new Examination.Sighting(FindingKey.of(code, 2, headline), isFailure, "n2", headline, List.of()));
+        findings.add(new Examination.Sighting(
+                FindingKey.of(code, 2, headline),
+                isFailure ? Severity.FAILURE : Severity.WARNING,
+                "n2",
+                headline,
+                List.of()));
     }
 
     List<Alert> received(AlertTarget target) {

@@ -15,6 +15,7 @@ import org.quorate.diagnosis.fact.ConfigFileFacts;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.LinkFacts;
+import org.quorate.diagnosis.fact.MountFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.PingResult;
@@ -38,6 +39,7 @@ final class DashboardClusterFixture {
     /** How many of 50 pings get a reply, by lower node id, higher node id and link; -1 if the link is down. */
     final Map<List<Long>, Integer> echoes = new HashMap<>();
 
+    final List<String> markedOff = new ArrayList<>();
     final List<String> flags = new ArrayList<>();
     /** What no node could determine. */
     final Map<String, UnknownReason> unknown = new HashMap<>();
@@ -126,17 +128,25 @@ final class DashboardClusterFixture {
                 .ring(withoutEngine.contains(id) ? null : ring)
                 .echoes(heard)
                 .tree(new PmxcfsFacts(
-                        "/etc/pve",
-                        mounts.getOrDefault(id, PmxcfsFacts.State.WRITABLE),
-                        settings,
-                        Map.of(),
-                        Map.of(),
-                        "",
-                        false,
-                        false,
-                        -1,
-                        -1,
-                        0))
+                                "/etc/pve",
+                                mounts.getOrDefault(id, PmxcfsFacts.State.WRITABLE),
+                                settings,
+                                Map.of(),
+                                Map.of(),
+                                "",
+                                false,
+                                false,
+                                -1,
+                                -1,
+                                0)
+                        .with(
+                                markedOff.isEmpty()
+                                        ? null
+                                        : new MountFacts(
+                                                "", false, 0, 1, "", null, null, Map.of(), Map.of(), "", markedOff),
+                                null,
+                                null,
+                                null))
                 .ha(ha)
                 .unknown(unknown)
                 .build();

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.Doctor;
 import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
@@ -68,6 +69,20 @@ class SummaryTilesTest {
         assertThat(text(answers.members())).isEqualTo("FAILURE 2 of 3 nodes | n3 is missing: corosync is not running.");
         assertThat(text(answers.links())).isEqualTo("FAILURE Links 0 and 1 to n3 are down |");
         assertThat(text(answers.next())).startsWith("WARNING Losing one more node means no quorum");
+    }
+
+    @Test
+    void aNodeThatIsOffOnPurposeIsNoProblem() {
+        DashboardClusterFixture fixture = new DashboardClusterFixture(3);
+        fixture.withoutEngine.add(3L);
+        fixture.silent.add(3L);
+        fixture.markedOff.add("n3");
+        List<Finding> notes = Doctor.examine(fixture.facts(), true).notes();
+        SummaryTiles answers = page(fixture, new DoctorReport(DoctorReport.Status.WELL, List.of(), notes, List.of()))
+                .answers();
+        assertThat(text(answers.members())).endsWith("n3 is missing: it is off on purpose.");
+        assertThat(List.of(answers.members(), answers.links(), answers.next()))
+                .noneMatch(tile -> tile.level().isProblem());
     }
 
     @Test

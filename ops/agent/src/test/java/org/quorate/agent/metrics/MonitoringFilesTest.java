@@ -119,6 +119,15 @@ class MonitoringFilesTest {
                 "0",
                 "quorate_link_pongs_received_total" + LINK,
                 "0");
+        Map<String, String> besideOffNode = new HashMap<>(well);
+        besideOffNode.put("quorate_peer_member{peer=\"pve9\",peer_id=\"9\"}", "0");
+        besideOffNode.put("quorate_peer_off{peer=\"pve9\",peer_id=\"9\"}", "1");
+        trials.add("beside a node that is off", besideOffNode);
+        String info = well.keySet().stream()
+                .filter(series -> series.startsWith("quorate_node_info"))
+                .findFirst()
+                .orElseThrow();
+        trials.add("off", Map.of("up", "0", info.replace("pve1", "pve9"), "1"));
         fires("QuorateMembershipUnstable", "quorate_rings_formed_total", GROWING);
         fires("QuorateDeviceNotVoting", "quorate_device_voting", "0");
         fires("QuorateDeviceCertificateEnds", "quorate_device_certificate_expiry_timestamp_seconds", "86400");

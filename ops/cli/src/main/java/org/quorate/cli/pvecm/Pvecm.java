@@ -25,6 +25,7 @@ import org.quorate.management.change.ExpectedVotesOverride;
 import org.quorate.management.change.LinkChange;
 import org.quorate.management.change.NodeRemoval;
 import org.quorate.management.change.NodeRename;
+import org.quorate.management.change.OffMarks;
 import org.quorate.management.change.QdeviceSetup;
 import org.quorate.management.change.Renumbering;
 import org.quorate.management.conf.EditableCorosyncConf;
@@ -197,6 +198,7 @@ public final class Pvecm {
                 change(verb, () -> new NodeRemoval(managedHost).run(validatedParameters.text("node"), terminal));
             case LEAVE ->
                 change(verb, () -> new ClusterLeave(managedHost).run(validatedParameters.isOn("yes"), terminal));
+            case MARK_OFF -> change(verb, () -> new OffMarks(managedHost).run(validatedParameters, terminal));
             case RENAME ->
                 change(verb, () -> new NodeRename(managedHost).run(validatedParameters.text("name"), terminal));
             case ROTATE_AUTHKEY -> change(verb, () -> new AuthkeyRotation(managedHost).run(terminal));

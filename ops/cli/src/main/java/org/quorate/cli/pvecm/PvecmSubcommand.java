@@ -13,6 +13,7 @@ import org.quorate.management.ValidatedParameters;
 import org.quorate.management.change.CertificateUpdate;
 import org.quorate.management.change.ClusterCreation;
 import org.quorate.management.change.LinkChange;
+import org.quorate.management.change.OffMarks;
 import org.quorate.management.change.QdeviceSetup;
 import org.quorate.management.conf.NodeAdditionPlanner;
 
@@ -51,6 +52,7 @@ public enum PvecmSubcommand implements ProxmoxSyntax.Command {
     CATCHUP("catchup", ParameterSchema.NONE),
     INVITE("invite", ParameterSchema.NONE.optional("minutes", ParameterFormat.integer(1, 7 * 24 * 60))),
     LEAVE("leave", ParameterSchema.NONE.flag("yes")),
+    MARK_OFF("mark-off", OffMarks.PARAMETERS),
     QDEVICE_STATUS("qdevice status", ParameterSchema.NONE.flag("verbose")),
     RENAME("rename", ParameterSchema.NONE.required("name", ParameterFormat.NODE)),
     REPLACE("replace", joining(ParameterSchema.NONE)),

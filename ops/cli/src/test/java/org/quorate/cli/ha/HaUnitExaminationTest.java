@@ -92,6 +92,21 @@ class HaUnitExaminationTest {
     }
 
     @Test
+    void aNodeThatIsOffOnPurposeNeedsNoWordIfItsOwnListLacksTheUnit() throws IOException {
+        cluster.units = (_, _) -> report(Confinement.Level.CONFINED, Map.of());
+        cluster.setMembers(true, false);
+        cluster.write("priv/off-nodes/node3", "absent\n");
+        assertThat(cluster.refusal(ADD)).as("without a list").contains("--disabled-on node3");
+        cluster.write("priv/boot-units/node3", "ssh.service\n");
+        assertThat(cluster.refusal(ADD)).as("after a downgrade").contains("--disabled-on node3");
+        cluster.write("priv/proving-nodes/node3", "");
+        assertThat(cluster.refusal("add systemd:ssh.service")).contains("--disabled-on node3");
+
+        assertThat(cluster.run(ADD).err()).doesNotContain("absent");
+        assertThat(cluster.read(UNITS)).contains("app.service\n\tdisabled-on node3");
+    }
+
+    @Test
     void aNodeThatDoesNotAnswerIsNamed() throws IOException {
         cluster.units = (_, _) -> {
             throw new IOException("connection refused");

@@ -129,6 +129,15 @@ public record ClusterFacts(
         return mainRing().filter(ring -> ring.members().contains(id)).isPresent();
     }
 
+    /** Returns whether a node is off on purpose: an authenticated member has its mark, and it neither answers nor is a member. */
+    public boolean isOff(long id) {
+        return answer(id)
+                .filter(node -> node.facts() == null && !node.unproven() && !isIn(id))
+                .filter(node -> proven().nodes().stream()
+                        .anyMatch(member -> member.facts().marksOff(node.name()) && isIn(member.id())))
+                .isPresent();
+    }
+
     /** Returns whether the cluster replicates /etc/pve. In a Pacemaker cluster, a pmxcfs that is installed runs on its own. */
     public boolean replicatesFiles() {
         return Stream.concat(Stream.of(own), nodes().stream())

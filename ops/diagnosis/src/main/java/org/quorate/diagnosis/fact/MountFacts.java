@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.fact;
 
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param largeFiles the sizes of those of the usual configuration files that have at least 900 KiB, by their path in the mount
  * @param locks when each of the 20 oldest cluster locks was last renewed, by name, without those of HA
  * @param hidden the names of what the mount point contains below the mount, for display; empty if there is nothing, or it is unknown
+ * @param markedOff the names of the nodes that the operator has marked as off on purpose
  */
 public record MountFacts(
         String nodeName,
@@ -27,7 +29,8 @@ public record MountFacts(
         @Nullable Usage usage,
         Map<String, Long> largeFiles,
         Map<String, Long> locks,
-        String hidden) {
+        String hidden,
+        List<String> markedOff) {
 
     /** An edited copy of corosync.conf. Its settings are empty if it cannot be parsed. */
     public record Draft(long changedMs, CorosyncSettings settings) {}

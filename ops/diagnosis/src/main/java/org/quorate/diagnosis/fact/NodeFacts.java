@@ -326,6 +326,14 @@ public record NodeFacts(
         return tree != null && tree.state() == PmxcfsFacts.State.WRITABLE;
     }
 
+    /** Returns whether this node's /etc/pve is current, and marks the node with this name as off on purpose. */
+    public boolean marksOff(String name) {
+        return isTreeWritable()
+                && tree != null
+                && tree.view() != null
+                && tree.view().markedOff().contains(name);
+    }
+
     /** Returns this node's copy of the HA state, if HA services are configured and /etc/pve can be read. */
     public Optional<HaClusterState> haState() {
         return Optional.ofNullable(ha).map(HaFacts::state);

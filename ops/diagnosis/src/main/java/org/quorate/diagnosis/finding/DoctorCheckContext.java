@@ -90,7 +90,7 @@ public final class DoctorCheckContext {
         // A note leaves the status as it is, so it could hide a failure. During a transition the status is unknown.
         CauseGraph.Faults causes = graph.findCauses(Stream.concat(
                         drafts.stream()
-                                .filter(draft -> draft.severity != Severity.NOTE || draft.isTransition())
+                                .filter(draft -> draft.severity != Severity.NOTE || draft.excuses())
                                 .map(draft -> draft.observation),
                         groups.stream().flatMap(group -> group.items().keySet().stream()))
                 .toList());

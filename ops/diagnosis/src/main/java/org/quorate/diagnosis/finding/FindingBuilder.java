@@ -28,6 +28,7 @@ public final class FindingBuilder {
     DoctorCheckStage rank;
 
     private boolean needsSettling;
+    private boolean isIntended;
 
     private final long node;
     private final String headline;
@@ -57,7 +58,7 @@ public final class FindingBuilder {
         return this;
     }
 
-    /** Says that the fault breaks the component, and with it all that depends on it. A note explains nothing. */
+    /** Says that the fault breaks the component, and with it all that depends on it. A note does so only if it {@link #excuses}. */
     public FindingBuilder explains(AffectedComponent component) {
         observation.explains(component);
         return this;
@@ -81,6 +82,12 @@ public final class FindingBuilder {
      */
     public FindingBuilder onlyWhenSettled() {
         needsSettling = true;
+        return this;
+    }
+
+    /** Says that the operator wants what this note reports, so that what it explains is no fault either. */
+    public FindingBuilder intended() {
+        isIntended = true;
         return this;
     }
 
@@ -132,6 +139,11 @@ public final class FindingBuilder {
 
     boolean isTransition() {
         return check.stage() == DoctorCheckStage.TRANSITION;
+    }
+
+    /** Returns whether the finding takes symptoms in without becoming as severe as they are. */
+    boolean excuses() {
+        return isIntended || isTransition();
     }
 
     /** Returns whether the finding means nothing during this transition. Risks depend on the state of all nodes. */

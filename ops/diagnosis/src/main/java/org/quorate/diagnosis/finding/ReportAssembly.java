@@ -61,7 +61,7 @@ final class ReportAssembly {
         }
     }
 
-    /** The cause takes the severity of its symptom, unless a change that is in progress explains the symptom too. */
+    /** The cause takes the severity of its symptom, unless a change in progress or the operator's intent explains the symptom too. */
     private void fold(FindingBuilder symptom) {
         List<FindingBuilder> candidates =
                 explaining(symptom, symptom.basis.stream().flatMap(each -> each.subjects.stream()));
@@ -73,7 +73,7 @@ final class ReportAssembly {
         FindingBuilder cause = candidates.getFirst();
         cause.symptoms.add(symptom);
         if (symptom.severity.compareTo(cause.severity) < 0
-                && candidates.stream().noneMatch(FindingBuilder::isTransition)) {
+                && candidates.stream().noneMatch(FindingBuilder::excuses)) {
             cause.severity = symptom.severity;
         }
     }

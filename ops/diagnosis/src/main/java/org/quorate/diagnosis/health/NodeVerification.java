@@ -145,7 +145,8 @@ public final class NodeVerification {
                 if (other.id() != facts.nodeId()
                         && facts.link(other.id(), link)
                                 .filter(LinkFacts::connected)
-                                .isEmpty()) {
+                                .isEmpty()
+                        && !cluster.isOff(other.id())) {
                     fails(
                             Severity.WARNING,
                             "link " + link + " from " + node + " to " + cluster.title(other.id()) + " does not work",

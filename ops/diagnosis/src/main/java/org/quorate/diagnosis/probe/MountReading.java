@@ -20,7 +20,8 @@ record MountReading(Map<String, Entry> entries, MountFacts.@Nullable Usage usage
     static final String SCRIPT = """
             printf '\\0'; stat -f -c '%S %b %f %c %d' .
             printf '\\0'; stat -c '%Y %s %n' corosync.conf corosync.conf.new user.cfg storage.cfg jobs.cfg ha/resources.cfg \\
-                ha/manager_status firewall/cluster.fw priv/authorized_keys priv/known_hosts priv/tfa.cfg priv/token.cfg priv/lock/*
+                ha/manager_status firewall/cluster.fw priv/authorized_keys priv/known_hosts priv/tfa.cfg priv/token.cfg priv/lock/* \\
+                priv/off-nodes/*
             printf '\\0'; head -v -c 131072 corosync.conf.new pve-root-ca.pem priv/pve-root-ca.key local/pve-ssl.pem local/pve-ssl.key \\
                 local/pveproxy-ssl.pem local/pveproxy-ssl.key local/ssh_known_hosts priv/authorized_keys
             """;
@@ -29,6 +30,7 @@ record MountReading(Map<String, Entry> entries, MountFacts.@Nullable Usage usage
     static final int MAX_FILE_BYTES = 131_072;
 
     private static final String LOCKS = "priv/lock/";
+    private static final String OFF_MARKS = "priv/off-nodes/";
     private static final int MAX_LOCKS = 20;
     private static final long LARGE_BYTES = 900 << 10;
     private static final Pattern ENTRY = Pattern.compile("(?m)^(\\d{1,12}) (\\d{1,12}) (.{1,300})$");
@@ -108,5 +110,12 @@ record MountReading(Map<String, Entry> entries, MountFacts.@Nullable Usage usage
                 .collect(Collectors.toMap(
                         each -> each.getKey().substring(LOCKS.length()),
                         each -> each.getValue().changedMs()));
+    }
+
+    List<String> markedOff() {
+        return entries.keySet().stream()
+                .filter(path -> path.startsWith(OFF_MARKS))
+                .map(path -> path.substring(OFF_MARKS.length()))
+                .toList();
     }
 }

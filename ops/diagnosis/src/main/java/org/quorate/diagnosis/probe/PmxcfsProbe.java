@@ -164,7 +164,8 @@ public final class PmxcfsProbe {
                 details.usage(),
                 details.largeFiles(),
                 details.locks(),
-                health.map(PmxcfsHealthQuery.Answer::hidden).orElse(""));
+                health.map(PmxcfsHealthQuery.Answer::hidden).orElse(""),
+                details.markedOff());
         TrustFacts trust = isMachine && UnixAccounts.effectiveUser() == 0
                 ? TrustProbe.withSshClient(
                         TrustProbe.read(details.files(), nodePaths.mount(), Path.of("/")), Path.of("/"), probeDeadline)
@@ -206,7 +207,8 @@ public final class PmxcfsProbe {
                 .toList());
         // The names are those of the mounted files if pmxcfs has started in the meantime.
         boolean isStillOff = !ProcAndSysFiles.mountOf(nodePaths.mount()).type().startsWith("fuse");
-        MountFacts view = new MountFacts("", false, 0, 0, "", null, null, Map.of(), Map.of(), isStillOff ? hidden : "");
+        MountFacts view = new MountFacts(
+                "", false, 0, 0, "", null, null, Map.of(), Map.of(), isStillOff ? hidden : "", List.of());
         return new Reading(
                 closed(nodePaths, PmxcfsFacts.State.NOT_MOUNTED).facts().with(view, null, null, null), false);
     }

@@ -46,7 +46,8 @@ public final class FakeMounts {
                                     new MountFacts.Usage(40_000, 128 << 20, 50, 262_144),
                                     Map.of(),
                                     Map.of(),
-                                    ""))
+                                    "",
+                                    List.of()))
                     .set(
                             id,
                             "/tree/replication",

@@ -11,8 +11,10 @@ import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.change.ExpectedVotesOverride;
 import org.quorate.management.change.NodeRename;
+import org.quorate.management.change.OffMarks;
 import org.quorate.management.change.QdeviceCertificateSync;
 import org.quorate.management.change.Renumbering;
+import org.quorate.management.ha.BootUnits;
 import org.quorate.management.ha.HaManagerUnits;
 import org.quorate.management.host.ClusterWideLock;
 import org.quorate.management.host.CorosyncConfTransaction;
@@ -50,6 +52,7 @@ public final class NodeReconciler {
     private final EtcPve etcPve;
     private final RootPasswordChanges password;
     private final QdeviceCertificateSync qdevice;
+    private final BootUnits bootUnits;
     private final BackgroundJob rolling;
     private final OperatorConsole log;
     private final Map<String, String> complaints = new HashMap<>();
@@ -65,6 +68,7 @@ public final class NodeReconciler {
         this.etcPve = managedHost.etcPve();
         this.password = new RootPasswordChanges(managedHost);
         this.qdevice = new QdeviceCertificateSync(managedHost);
+        this.bootUnits = new BootUnits(managedHost);
         this.log = log;
         sweptAtNanos = managedHost.time().nanoTime();
         certificateCheckedAtNanos = sweptAtNanos;
@@ -116,6 +120,8 @@ public final class NodeReconciler {
         attempt("lowering the expected votes again", () -> ifFree(votes.isPending(), () -> votes.finishPending(log)));
         attempt("restoring the expected votes", () -> votes.withdrawIfPossible(log));
         attempt("removing a node whose join has stalled", this::watchPendingJoin);
+        attempt("ending the marks of nodes that were off", () -> new OffMarks(managedHost).follow(log));
+        attempt("listing the units that start at boot", bootUnits::publish);
         attempt("continuing the rolling operation", rolling);
         attempt("deleting temporary files", this::deleteTemporaryFiles);
     }

@@ -37,6 +37,7 @@ public final class HaDrain {
     private final CompiledRules rules;
     private final boolean isShuttingDown;
     private final boolean rebalances;
+    private final List<String> expectedNodes;
 
     private HaDrain(HaFiles files) {
         // The queue is read first, so that a command which the master takes meanwhile is not missed.
@@ -45,6 +46,10 @@ public final class HaDrain {
         status = snapshot.status();
         rules = files.compiledRules();
         rebalances = files.settings().autoRebalance();
+        expectedNodes = files.members.presence().entrySet().stream()
+                .filter(node -> node.getValue() || !files.store.isMarkedOff(node.getKey()))
+                .map(Map.Entry::getKey)
+                .toList();
         isShuttingDown = files.store
                 .readShutdownOrder()
                 .concerns(
@@ -302,7 +307,7 @@ public final class HaDrain {
         if (hasQueuedCommands) {
             obstacles.add("a command waits for the HA master");
         }
-        snapshot.members().presence().keySet().forEach(node -> obstacleOf(node).ifPresent(obstacles::add));
+        expectedNodes.forEach(node -> obstacleOf(node).ifPresent(obstacles::add));
         managed().stream()
                 .filter(sid -> !isSettled(sid))
                 .forEach(sid -> obstacles.add(

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.ha.HaException;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.ResourceOption;
@@ -27,13 +28,18 @@ record UnitChecks(HaFiles files, HaHost host) {
      * The result of an examination.
      *
      * @param needsReset whether only a reset of the node contains the unit
+     * @param disabledOn the new value of {@code disabled-on}; empty if it stays as it is
      * @param notes sentences for the operator
      */
-    record Verdict(boolean needsReset, List<String> notes) {
-        static final Verdict NONE = new Verdict(false, List.of());
+    record Verdict(boolean needsReset, List<String> disabledOn, List<String> notes) {
+        static final Verdict NONE = new Verdict(false, List.of(), List.of());
 
         Section applyTo(Section section) {
-            return needsReset ? section.with(ResourceOption.ON_ISOLATION.key(), OnIsolation.RESET.word()) : section;
+            Section contained =
+                    needsReset ? section.with(ResourceOption.ON_ISOLATION.key(), OnIsolation.RESET.word()) : section;
+            return disabledOn.isEmpty()
+                    ? contained
+                    : contained.with(ResourceOption.DISABLED_ON.key(), String.join(",", disabledOn));
         }
     }
 
@@ -49,12 +55,13 @@ record UnitChecks(HaFiles files, HaHost host) {
         }
         List<String> notes = new ArrayList<>();
         SortedMap<String, UnitReport> reports = ask(resource.sid(), notes);
+        List<String> disabledOn = isNew ? disabledOn(resource) : List.of();
         if (isNew) {
             reports.forEach((node, report) -> requireNoHazard(resource, node, report));
-            checkAbsentNodes(resource, reports.values()).ifPresent(notes::add);
+            checkAbsentNodes(resource, disabledOn, reports.values()).ifPresent(notes::add);
         }
         if (reports.isEmpty()) {
-            return new Verdict(false, notes);
+            return new Verdict(false, disabledOn, notes);
         }
         listUnits(reports.values(), UnitReport::parts)
                 .ifPresent(
@@ -81,7 +88,7 @@ record UnitChecks(HaFiles files, HaHost host) {
                         + " off, and with freeze its stop commands can run while a new instance is live.");
             }
         });
-        return new Verdict(confinement.level().delegates(), notes);
+        return new Verdict(confinement.level().delegates(), disabledOn, notes);
     }
 
     /**
@@ -168,8 +175,19 @@ record UnitChecks(HaFiles files, HaHost host) {
         });
     }
 
-    private Optional<String> checkAbsentNodes(Resource resource, Collection<UnitReport> reports) {
-        if (resource.options().disabledOn().containsAll(nodes(false))) {
+    /** Adds to the operator's word the nodes that are off on purpose, and have said that they do not start the unit. */
+    private List<String> disabledOn(Resource resource) {
+        Stream<String> known = nodes(false).stream()
+                .filter(files.store::isMarkedOff)
+                .filter(node -> BootUnits.excludes(host.files(), node, ServiceIds.name(resource.sid())));
+        return Stream.concat(resource.options().disabledOn().stream(), known)
+                .distinct()
+                .toList();
+    }
+
+    private Optional<String> checkAbsentNodes(
+            Resource resource, List<String> disabledOn, Collection<UnitReport> reports) {
+        if (disabledOn.containsAll(nodes(false))) {
             return Optional.empty();
         }
         String absent = String.join(",", nodes(false));

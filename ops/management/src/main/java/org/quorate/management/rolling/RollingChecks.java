@@ -14,9 +14,11 @@ import java.util.stream.Collectors;
 import org.quorate.client.VoteInfo;
 import org.quorate.clusterfs.replication.QdeviceTimeouts;
 import org.quorate.management.OperationException;
+import org.quorate.management.change.OffMarks;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.ha.HaDrain;
+import org.quorate.management.ha.HaPreconditions;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.join.PendingJoin;
 import org.quorate.management.keys.AuthkeyRotationPhase;
@@ -191,9 +193,9 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
                 .toList());
     }
 
-    /** Requires that all nodes are members, and that the doctor has verified them. */
+    /** Requires that all nodes that should be on are members, and that the doctor has verified them. */
     ClusterInspector.Inspection requireVerified() throws IOException {
-        requireMembers(host.etcPve().requireCluster());
+        requireMembers(List.of());
         ClusterInspector.Inspection inspection = inspector.inspect();
         requireNone(inspection.faults());
         return inspection;
@@ -206,24 +208,39 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
         return ha;
     }
 
-    private void requireMembers(EditableCorosyncConf conf) throws IOException {
-        requireNone(host.ring().notCounted(conf).stream()
-                .map(node -> "node '" + node.name() + "' is not a member, and two nodes must not be out at once")
+    /** Requires that the chosen nodes are members, and all others too, unless they are off on purpose. */
+    private void requireMembers(List<String> chosen) throws IOException {
+        List<NodelistEntry> off = new OffMarks(host).offNodes();
+        requireNone(host.ring().notCounted(host.etcPve().requireCluster()).stream()
+                .filter(node -> !off.contains(node) || chosen.contains(node.name()))
+                .map(node -> "node '" + node.name()
+                        + (off.contains(node)
+                                ? "' is off on purpose; start it, or leave it out of --nodes"
+                                : "' is not a member, and two nodes must not be out at once"))
                 .toList());
     }
 
-    /** Requires that all nodes are members, and keep quorum without any one of these. */
+    /** Requires that all nodes that should be on are members, and keep quorum without any one of these. */
     void requireSpareVotes(List<String> nodes) throws IOException {
         EditableCorosyncConf conf = host.etcPve().requireCluster();
-        requireMembers(conf);
+        requireMembers(nodes);
         List<VoteInfo> members = host.ring().memberVotes();
         VoteInfo own = host.ring().votes();
+        String off = NodelistEntry.names(new OffMarks(host).offNodes());
+        // While the QDevice's vote could move to an absent node, the stop of an HA manager waits for that node.
+        if (!off.isEmpty()
+                && members.stream().mapToInt(VoteInfo::votes).sum() < own.quorum()
+                && new HaPreconditions(host).isInUse()) {
+            throw new OperationException("without " + off
+                    + " quorum depends on the QDevice, so no HA manager could stop; start " + off + " first");
+        }
+        String cure = conf.hasQuorumDevice() ? "see 'pvecm qdevice status'" : "add a node or a QDevice first";
         for (String node : nodes) {
             int left = CorosyncControl.votesWithout(conf.requiredNode(node).id(), members, own.deviceVotes());
             if (left < own.quorum()) {
                 throw new OperationException("without node '" + node + "' the cluster would have " + left + " of the "
                         + own.quorum() + " votes that quorum needs; "
-                        + (conf.hasQuorumDevice() ? "see 'pvecm qdevice status'" : "add a node or a QDevice first"));
+                        + (off.isEmpty() ? cure : "start " + off + " first"));
             }
         }
     }
@@ -244,7 +261,8 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
             throws IOException {
         Map<String, NodeActivity> activities = new HashMap<>();
         List<String> obstacles = new ArrayList<>();
-        for (NodelistEntry node : host.etcPve().requireCluster().nodes()) {
+        boolean skipsNodes = !new OffMarks(host).offNodes().isEmpty();
+        for (NodelistEntry node : new OffMarks(host).expectedNodes()) {
             NodeActivity activity = NodeActivity.of(host, node);
             String subject = "node '" + node.name() + "' ";
             if (activity.busy()) {
@@ -262,6 +280,10 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
             if (!activity.knowsGuests() && !details.check().isEmpty()) {
                 obstacles.add(
                         subject + "runs a release without --check; upgrade it first, or use --before and --after");
+            }
+            if (!activity.knowsGuests() && skipsNodes) {
+                obstacles.add(subject
+                        + "runs a release that cannot skip a node that is off; upgrade it by hand, or start that node");
             }
             if (activity.format() < RollingState.FORMAT) {
                 obstacles.add(subject

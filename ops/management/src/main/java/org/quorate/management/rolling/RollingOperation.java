@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
+import org.quorate.management.change.OffMarks;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.host.ClusterWideLock;
@@ -62,7 +63,7 @@ public final class RollingOperation {
 
     /** Chooses the nodes, and throws unless each of them could take its turn now. It changes nothing. */
     public Preview preview(RollingPlan request, RollingDetails details, ClusterInspector inspector) throws IOException {
-        EditableCorosyncConf conf = host.etcPve().requireCluster();
+        EditableCorosyncConf _ = host.etcPve().requireCluster();
         host.etcPve().requireWritable();
         RollingFile.requireNone(host);
         Optional<String> drained = leftInMaintenance();
@@ -70,10 +71,11 @@ public final class RollingOperation {
         Comparator<String> order = Comparator.comparing((String node) -> !drained.equals(Optional.of(node)))
                 .thenComparing(host.name()::equals);
         RollingPlan plan = request.nodes().isEmpty()
-                ? request.withNodes(conf.nodes().stream()
-                        .map(NodelistEntry::name)
-                        .sorted(order)
-                        .toList())
+                ? request.withNodes(new OffMarks(host)
+                        .expectedNodes().stream()
+                                .map(NodelistEntry::name)
+                                .sorted(order)
+                                .toList())
                 : request;
         if (drained.isPresent() && !inheritsMaintenance(plan)) {
             String advice = "the aborted operation has left node '" + drained.get()

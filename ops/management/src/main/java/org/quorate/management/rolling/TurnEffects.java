@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.ha.ServiceIds;
+import org.quorate.management.change.OffMarks;
 import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.ha.HaDrain;
 import org.quorate.management.host.GuestConfig;
@@ -105,7 +106,7 @@ record TurnEffects(ManagedHost host, RollingPlan plan, RollingDetails details) {
     /** Returns a sentence for each task on these nodes, for each migration anywhere, and for each move that has just failed. */
     List<String> workUnderWay(List<String> nodes) throws IOException {
         List<String> work = new ArrayList<>();
-        for (NodelistEntry node : host.etcPve().requireCluster().nodes()) {
+        for (NodelistEntry node : new OffMarks(host).expectedNodes()) {
             NodeActivity.of(host, node).tasks().stream()
                     // The source's task does not say which node is the target.
                     .filter(task -> nodes.contains(node.name()) || task.matches('(' + NodeTasks.MIGRATIONS + ") .*"))
@@ -122,6 +123,7 @@ record TurnEffects(ManagedHost host, RollingPlan plan, RollingDetails details) {
     List<String> remarks() throws IOException {
         List<String> remarks = new ArrayList<>();
         Optional<HaDrain> ha = HaDrain.read(host);
+        new OffMarks(host).offNodes().forEach(node -> remarks.add(node.name() + " is off on purpose, and is skipped."));
         boolean keepsServices = false;
         for (String node : plan.nodes()) {
             NodeActivity activity = NodeActivity.of(host, node);

@@ -31,6 +31,9 @@ final class FakeCluster {
     final FakeInspection inspection = new FakeInspection();
     final FakeCeph ceph = new FakeCeph(this);
 
+    /** The machines that a test keeps off during a rolling operation. */
+    final Set<String> offOnPurpose = new HashSet<>();
+
     /** Why Proxmox refuses to move a guest, by service id. */
     final Map<String, String> refusedMoves = new HashMap<>();
 

@@ -70,6 +70,7 @@ final class FakeRollingJobs {
         String name = directory.substring(directory.lastIndexOf('/') + 1);
         assertThat(node.cluster.nodes)
                 .as("all nodes are in and idle")
+                .filteredOn(each -> each.isOn || !node.cluster.offOnPurpose.contains(each.label))
                 .allMatch(each -> each.pmxcfs.isWritable() && !each.jobs.isRunning());
         assertThat(FakeHaMaster.status(node).services.values())
                 .as("all services run, and only a restart happens under them")

@@ -19,7 +19,7 @@ final class FakeSystemd {
     private static final String DEVICE_ENABLED = "/etc/systemd/corosync-qdevice.enabled";
 
     /** What systemctl prints about units that are not simulated, by questions such as {@code is-active web.service}. */
-    final Map<String, String> answers = new HashMap<>();
+    final Map<String, String> answers = new HashMap<>(Map.of("show *", ""));
 
     private final FakeNode node;
     private boolean isDeviceRunning;

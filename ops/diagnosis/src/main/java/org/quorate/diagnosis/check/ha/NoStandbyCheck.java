@@ -44,8 +44,10 @@ public final class NoStandbyCheck extends HealthCheck {
                         .filter(placement -> placement.service().equals(service.id()))
                         .limit(1)
                         .flatMap(placement -> placement.allowed().stream())
-                        .forEach(node ->
-                                findings.exam().dependency(AffectedComponent.Part.HA_LRM.of(ha.id(node)), failover));
+                        .map(ha::id)
+                        .flatMap(id ->
+                                Stream.of(AffectedComponent.Part.HA_LRM.of(id), AffectedComponent.Part.KNET.of(id)))
+                        .forEach(cause -> findings.exam().dependency(cause, failover));
             }
             findings.advise(finding, "Relax the rules, or bring back a node that they allow.");
         });

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.NodeQueryResult;
@@ -48,7 +49,7 @@ public final class NodeNotMemberCheck extends HealthCheck {
                 answers a ping, the node is powered off or unreachable. Otherwise run 'quorate doctor' on that node for details. To
                 remove a node that is off for good, run 'pvecm delnode NAME' on a node with quorum; with a QDevice, run
                 'pvecm qdevice remove --others-are-off' first. The node loses its membership, and must not start again with its old
-                files.
+                files. For a node that is off for a while, 'pvecm mark-off NAME' turns this finding into a note.
                 """);
     }
 
@@ -59,10 +60,27 @@ public final class NodeNotMemberCheck extends HealthCheck {
                 ring == null ? List.<NodeQueryResult>of() : exam.cluster().answers()) {
             long id = nodeQueryResult.id();
             boolean isListed = ring != null && ring.settings().node(id).isPresent();
-            if (isListed && !exam.cluster().isIn(id) && exam.isOut(id) && !reportUnreachablePair(exam, id)) {
+            if (ring != null && exam.cluster().isOff(id)) {
+                reportOff(exam, nodeQueryResult, ring.votes());
+            } else if (isListed && !exam.cluster().isIn(id) && exam.isOut(id) && !reportUnreachablePair(exam, id)) {
                 report(exam, nodeQueryResult);
             }
         }
+    }
+
+    /** The note does not explain the missing membership, because a service that waits for the node is still a failure. */
+    private static void reportOff(DoctorCheckContext exam, NodeQueryResult node, RingFacts.@Nullable Votes votes) {
+        FindingBuilder note = exam.report(
+                        Severity.NOTE, node.id(), exam.cluster().title(node.id()) + " is off on purpose")
+                .intended()
+                .explains(Part.KNET.of(node.id()))
+                .explains(Part.QUERY.of(node.id()));
+        if (votes != null) {
+            long spare = votes.total() - votes.quorum();
+            note.because("the cluster has " + votes.total() + " of " + TextFormatting.count(votes.expected(), "vote")
+                    + ", and can lose " + (spare > 0 ? spare + " more" : "no more"));
+        }
+        note.suggestFix("The mark ends when the node returns, or with 'pvecm mark-off " + node.name() + " --undo'.");
     }
 
     /** A membership needs every node to reach every other, so a fault between two of them keeps one out. */

@@ -1,6 +1,7 @@
 package org.quorate.diagnosis.check.quorum;
 
 import java.util.List;
+import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
@@ -15,7 +16,8 @@ public final class QuorumMarginCheck extends HealthCheck {
 
     public QuorumMarginCheck() {
         super("QR-QUORUM-004", DoctorCheckStage.RISK, "One more node failure would lose quorum", """
-                The cluster has quorum, but would lose it if one more node failed. Do not restart a node now.
+                The cluster has quorum, but would lose it if one more node failed. Do not restart a node now. This is only a
+                note if all missing votes are those of nodes that are off on purpose.
                 """);
     }
 
@@ -32,8 +34,16 @@ public final class QuorumMarginCheck extends HealthCheck {
                 .map(member -> exam.cluster().title(member.getKey()))
                 .toList();
         if (!vital.isEmpty() && !votes.flags().contains("auto_tie_breaker")) {
+            long offVotes = ring.settings().nodes().stream()
+                    .filter(node -> exam.cluster().isOff(node.id()))
+                    .mapToLong(CorosyncSettings.ConfiguredNode::votes)
+                    .sum();
+            boolean isIntended = offVotes > 0 && votes.total() + offVotes == votes.expected();
             FindingBuilder findingBuilder = exam.report(
-                            Severity.WARNING, 0, "the cluster loses quorum if one more node fails")
+                            isIntended ? Severity.NOTE : Severity.WARNING,
+                            0,
+                            "the cluster loses quorum if one more node fails"
+                                    + (isIntended ? ", besides those that are off on purpose" : ""))
                     .onlyWhenSettled()
                     .because(votes.total() + " of " + TextFormatting.count(votes.expected(), "vote")
                             + (votes.total() == 1 ? " is" : " are") + " present, and " + votes.quorum()

@@ -5,8 +5,10 @@ import static org.quorate.diagnosis.check.ha.FakePreflight.forecast;
 import static org.quorate.diagnosis.check.ha.FakePreflight.ready;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.fact.MountFacts;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.preflight.Obstacle;
@@ -34,5 +36,33 @@ class NoStandbyCheckTest {
                         .findings())
                 .map(Finding::code)
                 .contains("QR-HA-041");
+    }
+
+    @Test
+    void aStandbyThatIsOffOnPurposeIsNoWarningButAServiceThatWaitsForItIsAFailure() {
+        FakeClusterFacts standbyOff = off(ready(), 2)
+                .all("/preflight/placements/0/to", "")
+                .all("/preflight/placements/0/allowed", List.of("pvhp2"));
+        assertThat(standbyOff.report().findings()).isEmpty();
+        assertThat(standbyOff.report().notes().getFirst().symptoms())
+                .map(Finding.Symptom::code)
+                .contains("QR-HA-041");
+
+        FakeClusterFacts ownerOff = off(ready(), 3)
+                .all(FakeHaCluster.SERVICE + "state", "fence")
+                .all(FakeHaCluster.PVHP3 + "missing_proof", "it was not guarded");
+        Finding first = ownerOff.report().findings().getFirst();
+        assertThat(first.code()).isEqualTo(new MissingFenceProofCheck().code());
+        assertThat(first.severity()).isEqualTo(Severity.FAILURE);
+    }
+
+    private static FakeClusterFacts off(FakeClusterFacts cluster, long id) {
+        return cluster.all(
+                        "/tree/view",
+                        new MountFacts("", false, 0, 1, "", null, null, Map.of(), Map.of(), "", List.of("pvhp" + id)))
+                .out(id)
+                .silent(id)
+                .echoes(id, 0, "answered", 0)
+                .echoes(id, 1, "answered", 0);
     }
 }

@@ -2,8 +2,13 @@ package org.quorate.diagnosis.check.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.ClusterVerification;
+import org.quorate.diagnosis.Doctor;
+import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.check.FakeMounts;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -66,5 +71,43 @@ class NodeNotMemberCheckTest {
 
     private Finding absence() {
         return fakeClusterFacts.first(new NodeNotMemberCheck(), Severity.FAILURE);
+    }
+
+    private static FakeClusterFacts marked() {
+        return FakeMounts.cluster().all("/tree/view/marked_off", List.of("pvhp3"));
+    }
+
+    private static FakeClusterFacts off() {
+        return marked().out(3).silent(3).echoes(3, 0, "answered", 0).echoes(3, 1, "answered", 0);
+    }
+
+    @Test
+    void aNodeThatIsOffOnPurposeIsANoteThatSaysWhatIsLeft() {
+        DoctorReport report = Doctor.examine(off().facts(), true);
+        assertThat(report.findings()).isEmpty();
+        assertThat(report.unknown()).isEmpty();
+        assertThat(report.status()).isEqualTo(DoctorReport.Status.WELL);
+        assertThat(report.notes()).map(Finding::code).containsExactly("QR-NODE-008", "QR-QUORUM-004");
+        assertThat(report.notes().getFirst().evidence())
+                .containsExactly("the cluster has 2 of 3 votes, and can lose no more");
+        assertThat(ClusterVerification.faults(off().facts())).isEmpty();
+    }
+
+    @Test
+    void theMarkExcusesNothingElse() {
+        assertThat(off().down(2, 1).report().findings())
+                .anyMatch(finding -> finding.headline().contains("link 1"));
+        assertThat(marked().noEngine(3).report().status())
+                .as("the node answers")
+                .isEqualTo(DoctorReport.Status.FAILURE);
+        assertThat(marked().out(2).silent(2).report().status())
+                .as("another node")
+                .isEqualTo(DoctorReport.Status.FAILURE);
+        assertThat(off().set(1, "/tree/view/marked_off", List.of())
+                        .unproven(2)
+                        .report()
+                        .status())
+                .as("only an impostor has the mark")
+                .isEqualTo(DoctorReport.Status.FAILURE);
     }
 }
