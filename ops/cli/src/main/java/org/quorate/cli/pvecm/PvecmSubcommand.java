@@ -13,6 +13,7 @@ import org.quorate.management.ValidatedParameters;
 import org.quorate.management.change.CertificateUpdate;
 import org.quorate.management.change.ClusterCreation;
 import org.quorate.management.change.LinkChange;
+import org.quorate.management.change.OffMarks;
 import org.quorate.management.change.QdeviceSetup;
 import org.quorate.management.conf.NodeAdditionPlanner;
 
@@ -46,10 +47,12 @@ public enum PvecmSubcommand implements ProxmoxSyntax.Command {
     ADDRESS_ADD("address add", LinkChange.PARAMETERS),
     ADDRESS_CHANGE("address change", LinkChange.PARAMETERS),
     ADDRESS_REMOVE("address remove", LinkChange.PARAMETERS),
+    ADDRESS_RENUMBER("address renumber", ParameterSchema.NONE),
     API("api", ParameterSchema.NONE.required("method", ParameterFormat.TEXT).required("path", ParameterFormat.TEXT)),
     CATCHUP("catchup", ParameterSchema.NONE),
     INVITE("invite", ParameterSchema.NONE.optional("minutes", ParameterFormat.integer(1, 7 * 24 * 60))),
     LEAVE("leave", ParameterSchema.NONE.flag("yes")),
+    MARK_OFF("mark-off", OffMarks.PARAMETERS),
     QDEVICE_STATUS("qdevice status", ParameterSchema.NONE.flag("verbose")),
     RENAME("rename", ParameterSchema.NONE.required("name", ParameterFormat.NODE)),
     REPLACE("replace", joining(ParameterSchema.NONE)),
@@ -112,7 +115,7 @@ public enum PvecmSubcommand implements ProxmoxSyntax.Command {
         List<String> required = plain.isEmpty() && values.containsKey("invite") && !values.containsKey("use_ssh")
                 ? List.of()
                 : parameterSchema.required();
-        boolean needsRest = this == ADDRESS_ADD || this == ADDRESS_CHANGE;
+        boolean needsRest = this == ADDRESS_ADD || this == ADDRESS_CHANGE || this == ADDRESS_RENUMBER;
         if (plain.size() < required.size() + (needsRest ? 1 : 0)) {
             throw new OperationException(OperationException.Kind.PARAMETER, "not enough arguments");
         }

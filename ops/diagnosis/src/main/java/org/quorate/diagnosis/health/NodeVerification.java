@@ -145,7 +145,8 @@ public final class NodeVerification {
                 if (other.id() != facts.nodeId()
                         && facts.link(other.id(), link)
                                 .filter(LinkFacts::connected)
-                                .isEmpty()) {
+                                .isEmpty()
+                        && !cluster.isOff(other.id())) {
                     fails(
                             Severity.WARNING,
                             "link " + link + " from " + node + " to " + cluster.title(other.id()) + " does not work",
@@ -215,8 +216,8 @@ public final class NodeVerification {
                     "the configuration in force on " + node + " is not the one in " + file,
                     wanted.nodes().isEmpty()
                             ? file + " is missing there, or cannot be parsed"
-                            : "the file has " + wanted.quote(keys) + ", but corosync uses "
-                                    + ring.settings().quote(keys),
+                            : "the file has " + wanted.quote(keys, ring.settings()) + ", but corosync uses "
+                                    + ring.settings().quote(keys, wanted),
                     SystemdUnitFacts.ENGINE,
                     Part.CONF_IN_FORCE.of(id),
                     Part.CONSISTENCY.of(id));
