@@ -80,6 +80,7 @@ class OutagesTest {
                 quorum device.net.host: first
                 quorum device.net.algorithm: ffsplit
                 files 1
+                at 0s qnetd 1 disk unused
                 at 20s kill 1
                 at 20s kill 2
                 at 25s start 1
