@@ -92,16 +92,16 @@ public final class RandomWitnessScenario {
 
     /** Returns the action that brings the node back. */
     private ScenarioAction takeAway(int node) {
-        switch (random.nextInt(10)) {
+        return switch (random.nextInt(10)) {
             case 0, 1 -> {
                 add(atMillis, new NodeAction(NodeVerb.PAUSE, node));
-                return new NodeAction(NodeVerb.RESUME, node);
+                yield new NodeAction(NodeVerb.RESUME, node);
             }
             case 2 -> {
                 add(atMillis, RandomSickNodeScenario.isolation(node, 2));
                 add(atMillis, new CutOff(1, List.of(node)));
                 add(atMillis + 2 * span(), new CutOff(1, List.of()));
-                return new ScenarioAction.Heal();
+                yield new ScenarioAction.Heal();
             }
             default -> {
                 add(
@@ -110,9 +110,9 @@ public final class RandomWitnessScenario {
                                 oneOf(List.of(
                                         NodeVerb.KILL, NodeVerb.KILL, NodeVerb.KILL, NodeVerb.CRASH, NodeVerb.LEAVE)),
                                 node));
-                return new NodeAction(NodeVerb.START, node);
+                yield new NodeAction(NodeVerb.START, node);
             }
-        }
+        };
     }
 
     private void addSideFault(long at) {
