@@ -35,7 +35,8 @@ public final class ManageableUnit {
 
     /** Each recovery of one of these would take down another node. */
     private static final Pattern ENDS_THE_NODE = Pattern.compile(
-            "systemd-(poweroff|halt|exit|kexec|(soft-)?reboot|suspend|(suspend-then-)?hibernate|hybrid-sleep)");
+            "systemd-(poweroff|halt|exit|kexec|(soft-)?reboot|suspend|(suspend-then-)?hibernate|hybrid-sleep)"
+                    + "|quorate-(shutdown|power-cut)@.*");
 
     /** A token that may only change HA must not be able to start these. */
     private static final Set<String> RESCUE_SHELLS = Set.of("debug-shell", "rescue", "emergency");

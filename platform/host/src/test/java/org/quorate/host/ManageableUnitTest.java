@@ -31,6 +31,8 @@ class ManageableUnitTest {
         assertThat(ManageableUnit.problem("corosync.service").orElseThrow()).contains("needs it on every node");
         assertThat(ManageableUnit.problem("systemd-poweroff.service").orElseThrow())
                 .contains("shuts down");
+        assertThat(ManageableUnit.problem("quorate-power-cut@0.service").orElseThrow())
+                .contains("shuts down");
         assertThat(ManageableUnit.problem("debug-shell.service").orElseThrow()).contains("root shell");
     }
 }
