@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.BrokenInvariantException;
+import org.quorate.ha.StatusVersion;
 import org.quorate.ha.lease.GuardStatus.Phase;
 
 /**
@@ -134,6 +135,22 @@ public final class Guard {
     }
 
     /**
+     * Returns the version that the next process may {@link #recall}, or nothing if this one may itself have forgotten one. It counts only
+     * if the guard handles no further input.
+     */
+    public Optional<StatusVersion> memory(long now) {
+        return Optional.of(managers.newest()).filter(_ -> managers.remembers(now));
+    }
+
+    /**
+     * Takes over the {@link #memory} of the node's last guard. Any guard that has run since may have known a newer version, so the caller
+     * must ensure that no other process ever gets the same one.
+     */
+    public void recall(StatusVersion version) {
+        managers.recall(version);
+    }
+
+    /**
      * Reports that the inherited device may reset the node late or never. The guard tells the LRM that it has none. It goes on using the
      * device for as long as a master may rely on the reset that the previous process has promised.
      */
@@ -151,6 +168,11 @@ public final class Guard {
         if (!isDeviceReliable && phase != Phase.CONTAINING) {
             timeouts = WatchdogTimeouts.NONE;
         }
+    }
+
+    /** Returns the newest version of manager_status that the guard has heard of. */
+    public StatusVersion newest() {
+        return managers.newest();
     }
 
     public Phase phase() {

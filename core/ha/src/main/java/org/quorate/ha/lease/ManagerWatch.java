@@ -43,6 +43,12 @@ final class ManagerWatch {
         return now >= remembersFrom;
     }
 
+    /** Continues with what an earlier process remembered at its end. */
+    void recall(StatusVersion version) {
+        note(version);
+        remembersFrom = Long.MIN_VALUE;
+    }
+
     void note(StatusVersion seen) {
         newest = newest.max(seen);
     }

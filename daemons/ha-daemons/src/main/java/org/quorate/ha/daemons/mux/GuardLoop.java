@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
+import org.quorate.ha.StatusVersion;
 import org.quorate.ha.daemons.containment.ContainmentCheck;
 import org.quorate.ha.daemons.containment.ContainmentWatch;
 import org.quorate.ha.daemons.containment.ContainmentWorker;
@@ -92,6 +93,14 @@ final class GuardLoop implements Guard.Host {
     void resume(Optional<GuardHandover> handover) throws IOException {
         around.files().readConfig().ifPresent(config -> handle(new GuardRequest.Configure(config, false)));
         handover.ifPresent(state -> guard.inherit(state, now()));
+    }
+
+    Optional<StatusVersion> memory() {
+        return guard.memory(now());
+    }
+
+    void recall(StatusVersion version) {
+        guard.recall(version);
     }
 
     /** Has the owner handle a request, and waits for it. Any other thread may call this. */

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.quorate.base.log.Level;
+import org.quorate.ha.StatusVersion;
 import org.quorate.ha.daemons.guest.GuestStartBarrier;
 import org.quorate.ha.daemons.history.HaHistory;
 import org.quorate.ha.daemons.linux.GuardFrames;
@@ -21,8 +22,11 @@ import org.quorate.ha.daemons.log.JournalWriter;
 import org.quorate.ha.lease.Guard;
 import org.quorate.ha.lease.GuardHandover;
 import org.quorate.ha.watchdog.WatchdogClientTable;
+import org.quorate.host.HaAutostart;
 import org.quorate.host.ResidentCode;
 import org.quorate.host.Subprocess;
+import org.quorate.host.systemd.ShutdownUnits;
+import org.quorate.host.systemd.Systemctl;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.event.Epoll;
 import org.quorate.posix.event.EventFd;
@@ -56,6 +60,8 @@ public final class WatchdogMuxMain {
 
     private static final Duration RETIRE_TIME = Duration.ofSeconds(60);
     private static final Duration HANDOVER_TIME = Duration.ofSeconds(10);
+
+    private static final VersionFile VERSION_FILE = new VersionFile(HaAutostart.STATE.resolve("guard-version"));
 
     private final JournalWriter journal = new JournalWriter(System.out, WatchdogMuxMain::syncBeforeReset);
     private final HaHistory history =
@@ -114,6 +120,7 @@ public final class WatchdogMuxMain {
                         new WatchdogMuxServer(SOCKET, ACTIVE_MARKER, epoll, clock::millis, this::report)) {
             Optional<GuardHandover> handover =
                     inherited.isPresent() ? Optional.of(files.takeHandover()) : Optional.empty();
+            Optional<StatusVersion> recalled = handover.isEmpty() ? takeVersion() : Optional.empty();
             lockMemory(handover.isPresent());
             WatchdogDevice device = handover.isEmpty()
                     ? watchdog.arm()
@@ -140,6 +147,7 @@ public final class WatchdogMuxMain {
                 }
                 epoll.add(signals.fd(), Epoll.IN, signals.fd());
                 epoll.add(wake.fd(), Epoll.IN, wake.fd());
+                recalled.ifPresent(guard::recall);
                 guard.resume(handover);
                 GuardControlServer.start(GuardFrames.SOCKET, guard::ask, line -> journal.log(Level.NOTICE, line));
                 files.endUpgrade(true);
@@ -155,8 +163,39 @@ public final class WatchdogMuxMain {
             boolean isClean = serve(signals, epoll, wake, clients, guard, device);
             if (isClean) {
                 files.forgetClock();
+                guard.memory().filter(_ -> Files.exists(ShutdownUnits.MARKER)).ifPresent(this::keepVersion);
+            } else {
+                powerOffBeforeReset();
             }
             return isClean;
+        }
+    }
+
+    private Optional<StatusVersion> takeVersion() {
+        try {
+            return VERSION_FILE.take();
+        } catch (IOException e) {
+            journal.log(Level.NOTICE, "the services wait as after a power loss, because of " + e);
+            return Optional.empty();
+        }
+    }
+
+    private void keepVersion(StatusVersion version) {
+        try {
+            VERSION_FILE.write(version);
+        } catch (IOException e) {
+            journal.log(Level.NOTICE, "after the next boot, the services wait as after a power loss, because of " + e);
+        }
+    }
+
+    /** A node that is reset during a shutdown of the cluster would boot again. The device stays armed in case this fails. */
+    private void powerOffBeforeReset() {
+        try {
+            if (Files.exists(ShutdownUnits.MARKER)) {
+                Systemctl.LOCAL.run(Systemctl.ANSWER_TIME, ShutdownUnits.cutPower());
+            }
+        } catch (IOException e) {
+            journal.log(Level.NOTICE, "cannot power off before the reset: " + e.getMessage());
         }
     }
 
@@ -251,12 +290,16 @@ public final class WatchdogMuxMain {
         journal.log(level, line);
         if (level == Level.ERROR) {
             history.feedingStopped(line);
+            Thread.ofPlatform().daemon().name("power off").start(this::powerOffBeforeReset);
         }
     }
 
     private void record(Guard.Event event, String text) {
         journal.log(event == Guard.Event.FEEDING_STOPPED ? Level.WARNING : Level.NOTICE, text);
         history.guardEvent(event, text);
+        if (event == Guard.Event.FEEDING_STOPPED) {
+            Thread.ofPlatform().daemon().name("power off").start(this::powerOffBeforeReset);
+        }
     }
 
     /**
