@@ -3,12 +3,14 @@ package org.quorate.ha.config;
 import org.quorate.ha.lease.LeaseTimes;
 
 /**
- * The settings of leases, which are the section {@code cluster: options} of quorate.cfg.
+ * The settings of leases and of the order of guests, which are the section {@code cluster: options} of quorate.cfg.
  *
  * @param usesLeases false if the failover time is {@code off}
  * @param leasesInVirtualMachines whether a virtual machine without a fence device may have a lease
+ * @param guestOrderSeconds for how long a guest waits at most for its turn to start or stop; 0 if the guests have no order
  */
-public record ClusterOptions(boolean usesLeases, int failoverSeconds, int port, boolean leasesInVirtualMachines) {
+public record ClusterOptions(
+        boolean usesLeases, int failoverSeconds, int port, boolean leasesInVirtualMachines, int guestOrderSeconds) {
     /** The first port above those of corosync's eight links. */
     public static final int DEFAULT_PORT = 5413;
 
@@ -37,7 +39,8 @@ public record ClusterOptions(boolean usesLeases, int failoverSeconds, int port, 
                         ? LeaseTimes.DEFAULT_FAILOVER_SECONDS
                         : section.number("failover-time", LeaseTimes.DEFAULT_FAILOVER_SECONDS),
                 section.number("lease-port", DEFAULT_PORT),
-                section.flag("lease-in-vms", false));
+                section.flag("lease-in-vms", false),
+                section.number("guest-order", 0));
     }
 
     /** Returns whether the operator has asked for no failover time, so that nothing happens sooner than with Proxmox's manager. */

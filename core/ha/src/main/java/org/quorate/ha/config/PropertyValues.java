@@ -116,6 +116,7 @@ public final class PropertyValues {
             case "disable", "nofailback", "restricted", "strict", "lease-in-vms" -> new Flag();
             case "affinity" -> new OneOf("positive", "negative");
             case "delay" -> new Range(0, 300);
+            case "guest-order" -> new Range(0, 3600);
             case "lease-port" -> new Range(1, 65_535);
             case "failover-time" -> Text.FAILOVER_TIME;
             case "with" -> Text.DEVICE_NAMES;

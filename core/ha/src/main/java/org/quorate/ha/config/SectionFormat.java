@@ -133,7 +133,7 @@ public enum SectionFormat {
             case "node-affinity" -> List.of("affinity", "comment", "disable", "strict");
             case "resource-affinity" -> List.of("comment", "disable");
             case "group" -> List.of("comment", "nofailback", "restricted");
-            case "cluster" -> List.of("failover-time", "lease-in-vms", "lease-port");
+            case "cluster" -> List.of("failover-time", "guest-order", "lease-in-vms", "lease-port");
             case "guest" -> ResourceType.guestKeys();
             case "node" -> List.of("delay", "params", "password");
             case "device" -> List.of("delay", "params", "password", "with");

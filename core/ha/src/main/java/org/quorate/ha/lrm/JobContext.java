@@ -14,7 +14,8 @@ import org.quorate.ha.status.ServiceState;
 /**
  * What a worker needs to know about the other services, because it cannot look at the LRM's state.
  *
- * @param mayStart whether the master wants all prerequisites to run on this node
+ * @param mayStart whether the master wants all prerequisites to run on this node, and it is the turn of a guest
+ * @param awaitsCheck whether a guest counts as started only when its check passes
  * @param prerequisites the configured services that this one needs
  * @param dependents the managed services that need this one, in the order in which they are stopped
  * @param group the services that the start order connects with this one
@@ -24,6 +25,7 @@ import org.quorate.ha.status.ServiceState;
 record JobContext(
         long token,
         boolean mayStart,
+        boolean awaitsCheck,
         List<Resource> prerequisites,
         List<String> dependents,
         Set<String> group,
@@ -35,6 +37,7 @@ record JobContext(
             String node,
             ManagerStatus status,
             Resources resources,
+            GuestOrder guestOrder,
             ServiceHealth.Plan plan,
             OptionalLong hungAtIo,
             JobFindings findings) {
@@ -44,6 +47,7 @@ record JobContext(
                 .flatMap(each -> Stream.ofNullable(resources.bySid().get(each)))
                 .toList();
         boolean mayStart = !resources.isUndefined(sid)
+                && !guestOrder.holdsStart(sid, resources)
                 && !order.isCyclic(sid)
                 && prerequisites.size() == order.prerequisites(sid).size()
                 && order.prerequisites(sid).stream()
@@ -59,6 +63,7 @@ record JobContext(
         return new JobContext(
                 own == null ? 0 : own.token,
                 mayStart,
+                guestOrder.awaitsCheck(sid),
                 prerequisites,
                 dependents,
                 order.group(sid),

@@ -95,6 +95,7 @@ final class JobQueue {
     private final Map<String, FailedQueries> failedQueries = new HashMap<>();
     private final GuestMonitor guests;
     private final HealthMonitor health;
+    private final GuestOrder guestOrder;
     private boolean hasNews;
     private boolean stopFailed;
     private boolean newResult;
@@ -105,6 +106,11 @@ final class JobQueue {
         agent = new ResourceAgent(env.node(), env.policy(), driver, env.log(), env.clock());
         health = new HealthMonitor(env, agent, workers);
         guests = new GuestMonitor(env, driver, workers);
+        guestOrder = new GuestOrder(env);
+    }
+
+    GuestOrder guestOrder() {
+        return guestOrder;
     }
 
     HealthMonitor health() {
@@ -225,6 +231,7 @@ final class JobQueue {
         int maxWorkers = env.settings().maxWorkers();
         waiting.values().removeIf(slot -> !permitted.test(slot.job));
         List<Slot> order = new ArrayList<>(waiting.values());
+        order.removeIf(slot -> guestOrder.holdsStop(slot.job, results));
         order.forEach(slot -> slot.group = resources.order().ruleOf(slot.job.sid()));
         order.sort(Comparator.<Slot>comparingInt(slot -> -slot.waits)
                 .thenComparingInt(slot ->
@@ -251,10 +258,9 @@ final class JobQueue {
         }
         waiting.values().forEach(slot -> slot.waits++);
         if (newResult) {
-            results.keySet()
-                    .retainAll(status.services.values().stream()
-                            .map(entry -> entry.uid)
-                            .collect(Collectors.toSet()));
+            Set<String> uids =
+                    status.services.values().stream().map(entry -> entry.uid).collect(Collectors.toSet());
+            results.keySet().removeIf(key -> !uids.contains(key) && !status.services.containsKey(key));
             newResult = false;
         }
         return isEmpty();
@@ -305,10 +311,12 @@ final class JobQueue {
                 env.node(),
                 status,
                 resources,
+                guestOrder,
                 slot.plan,
                 guests.hungAtIo(slot.job.sid()),
                 slot.findings);
-        slot.outcome = workers.begin(() -> agent.execute(slot.job, resource, context));
+        Job job = guestOrder.withTimeout(slot.job);
+        slot.outcome = workers.begin(() -> agent.execute(job, resource, context));
     }
 
     private void collect() {
@@ -316,7 +324,8 @@ final class JobQueue {
             requireNonNull(slot.outcome).get().ifPresent(exitCode -> {
                 begun.remove(slot.job.sid());
                 slot.findings.stoppedDependents.forEach(sid -> health.of(sid).ifPresent(ServiceHealth::unwatch));
-                finish(slot, exitCode);
+                boolean isStart = slot.job.state() == ServiceState.STARTED;
+                finish(slot, isStart ? guestOrder.noteStart(slot.job.sid(), exitCode, slot.findings) : exitCode);
             });
         }
     }
@@ -326,6 +335,9 @@ final class JobQueue {
         String sid = job.sid();
         if (job.uid().isEmpty()) {
             stopFailed |= exitCode != JobResult.SUCCESS;
+            if (guestOrder.isOrderedStop(job)) {
+                results.put(sid, new JobResult(sid, job.state().word(), exitCode, ""));
+            }
             return;
         }
         guests.noteJob(sid, slot.findings);

@@ -60,7 +60,13 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
             return JobResult.WRONG_NODE;
         }
         int exitCode = switch (job.state()) {
-            case STARTED -> isUp(sid) ? supervise(resource, context) : handleNotRunning(resource, context);
+            case STARTED -> {
+                int result = isUp(sid) ? supervise(resource, context) : handleNotRunning(resource, context);
+                boolean isBooting = result == JobResult.SUCCESS
+                        && context.awaitsCheck()
+                        && driver.check(resource).isPresent();
+                yield isBooting ? JobResult.WAITING : result;
+            }
             case REQUEST_STOP, STOPPED -> stopInOrder(sid, job.timeout(), context);
             case MIGRATE, RELOCATE, REQUEST_START_BALANCE -> move(job, context);
             default -> {

@@ -116,6 +116,11 @@ public interface HaStore {
 
     boolean hasCommands();
 
+    /** Returns whether crm_commands has this line. */
+    default boolean isQueued(String command) {
+        return false;
+    }
+
     /** Appends a line for the master to crm_commands. */
     default void queueCommand(String command) {
         throw new HaException("this store takes no commands");
@@ -142,6 +147,11 @@ public interface HaStore {
 
     /** Removes the lock from the guest's configuration on the node if it is one of {@code kinds}, and returns it. */
     Optional<String> removeGuestLock(String sid, String node, Set<String> kinds);
+
+    /** Returns the guest's configuration file on the node. */
+    default String readGuest(String sid, String node) {
+        return "";
+    }
 
     /** Moves the guest's configuration file. */
     void moveGuest(String sid, String from, String to);

@@ -27,7 +27,7 @@ public record LrmStatus(
         SortedMap<String, FailureReport> failures,
         int featureLevel,
         SortedMap<String, GuestReport> guests) {
-    /** The level of this release. 1 stands for version 4 of the HA files, 2 for version 5, and 3 for the checks of guests. */
+    /** The level of this release. 1 stands for version 4 of the HA files, 2 for version 5, and 3 for the checks and the order of guests. */
     public static final int FEATURE_LEVEL = 3;
 
     /** Stands for a file that does not exist. */
@@ -69,6 +69,10 @@ public record LrmStatus(
         return featureLevel >= 3;
     }
 
+    public boolean knowsGuestOrder() {
+        return featureLevel >= 3;
+    }
+
     /** Returns whether the node leaves the fence race of {@code two_node} once maintenance has emptied it. Release 1.0.0 does not. */
     public boolean sparesPeerInMaintenance() {
         return featureLevel >= 3;
@@ -93,7 +97,7 @@ public record LrmStatus(
     }
 
     /** Returns the services that ran at the LRM's last look. */
-    Set<String> startedServices() {
+    public Set<String> startedServices() {
         return results.values().stream()
                 .filter(result ->
                         result.exitCode() == JobResult.SUCCESS && result.state().equals(ServiceState.STARTED.word()))

@@ -395,6 +395,11 @@ public final class PveStore implements HaStore {
     }
 
     @Override
+    public boolean isQueued(String command) {
+        return text(COMMANDS).lines().anyMatch(command::equals);
+    }
+
+    @Override
     public void requestStopped(String sid) {
         locked(() -> {
             SectionFile file = read(SectionFormat.ofService(sid));
@@ -490,6 +495,11 @@ public final class PveStore implements HaStore {
             }
         }
         return Optional.empty();
+    }
+
+    @Override
+    public String readGuest(String sid, String node) {
+        return text(guestPath(sid, node));
     }
 
     @Override

@@ -385,7 +385,7 @@ class DamagedFilesTest {
                 SectionFormat.OPTIONS.path(),
                 "guest: 100\n\ton-isolation rest\n\ncluster: options\n\tlease-port 6000\n\tlease-in-vms 1\ntypo\n");
         assertThat(resource("vm:100").options().onIsolation()).isEqualTo(OnIsolation.RESET);
-        assertThat(cluster.store().readOptions()).isEqualTo(new ClusterOptions(true, 100, 6000, false));
+        assertThat(cluster.store().readOptions()).isEqualTo(new ClusterOptions(true, 100, 6000, false, 0));
     }
 
     @Test

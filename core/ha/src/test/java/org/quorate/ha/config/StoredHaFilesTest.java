@@ -102,7 +102,7 @@ final class StoredHaFilesTest {
             assertThat(cluster.store().read(format).text()).isEqualTo(text);
         }
 
-        assertThat(cluster.store().readOptions()).isEqualTo(new ClusterOptions(true, 30, 5413, true));
+        assertThat(cluster.store().readOptions()).isEqualTo(new ClusterOptions(true, 30, 5413, true, 0));
         assertThat(cluster.store().readResources().order().depth("systemd:app1.service"))
                 .isEqualTo(2);
         assertThat(requireNonNull(cluster.store().readFenceTopologies().get("n2"))
