@@ -11,8 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the script that prepares the guests' options for a downgrade, with a {@code quorate} that prints its arguments. */
 class DeleteGuestChecksScriptTest {
     @Test
-    void onlyTheKeysOfChecksAreDeleted(@TempDir Path mount) throws IOException {
+    void onlyTheKeysOfChecksAndOfTheOrderAreDeleted(@TempDir Path mount) throws IOException {
         Files.writeString(Files.createDirectory(mount.resolve("ha")).resolve("quorate.cfg"), """
+                cluster: options
+                    guest-order 300
                 guest: 100
                     check private:1798265044000
                     on-isolation kill
@@ -31,7 +33,8 @@ class DeleteGuestChecksScriptTest {
                 .output();
 
         assertThat(output)
-                .startsWith("ha-manager set 100 --delete check,ready-timeout\n")
-                .hasLineCount(2);
+                .startsWith("ha-manager options --guest-order 0\n")
+                .contains("ha-manager set 100 --delete check,ready-timeout\n")
+                .hasLineCount(4);
     }
 }

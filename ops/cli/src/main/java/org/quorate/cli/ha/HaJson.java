@@ -173,6 +173,7 @@ final class HaJson {
                 .put("failover_time", time.equals("off") ? null : Integer.valueOf(time))
                 .put("lease_in_vms", options.path("lease-in-vms").asInt() == 1)
                 .put("lease_port", options.path("lease-port").asInt())
+                .put("guest_order", options.path("guest-order").asInt())
                 .toString();
     }
 

@@ -95,6 +95,7 @@ final class HaParameters {
                             (key, value) -> OptionOperations.meansDefaultTime(value)
                                     ? null
                                     : propertyOf("cluster", key).validate(key, value)))
+            .optional("guest-order", propertyOf("cluster", "guest-order"))
             .flag("lease-in-vms")
             .optional("lease-port", propertyOf("cluster", "lease-port"));
 
@@ -112,8 +113,9 @@ final class HaParameters {
             .optional("params", propertyOf("node", "params"))
             .optional("password", PASSWORD.upTo(PropertyValues.MAX_COMMENT_LENGTH));
 
-    static final ParameterSchema SHUTDOWN =
-            ParameterSchema.NONE.optional("timeout", ParameterFormat.integer(1, MAX_SHUTDOWN_SECONDS));
+    static final ParameterSchema SHUTDOWN = ParameterSchema.NONE
+            .optional("timeout", ParameterFormat.integer(1, MAX_SHUTDOWN_SECONDS))
+            .optional("deadline", ParameterFormat.integer(0, MAX_SHUTDOWN_SECONDS));
 
     private HaParameters() {}
 

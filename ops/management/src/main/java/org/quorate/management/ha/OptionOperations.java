@@ -11,11 +11,12 @@ import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.LrmStatus;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.peer.ApiJson;
 
-/** Reads and changes the settings of leases. */
+/** Reads and changes the options of the cluster. */
 record OptionOperations(HaFiles files, OperatorConsole console) {
     /** The printed default is accepted too, so that a client can write back what it has read. */
     static boolean meansDefaultTime(String value) {
@@ -29,7 +30,8 @@ record OptionOperations(HaFiles files, OperatorConsole console) {
         return ApiJson.object()
                 .put("failover-time", options.usesLeases() ? Integer.toString(options.failoverSeconds()) : "off")
                 .put("lease-in-vms", options.leasesInVirtualMachines() ? 1 : 0)
-                .put("lease-port", options.port());
+                .put("lease-port", options.port())
+                .put("guest-order", options.guestOrderSeconds());
     }
 
     void set(ValidatedParameters parameters) {
@@ -37,6 +39,12 @@ record OptionOperations(HaFiles files, OperatorConsole console) {
             SectionFile file = files.store.read(SectionFormat.OPTIONS);
             Section former = file.get(ClusterOptions.EMPTY.id()).orElse(ClusterOptions.EMPTY);
             Section updated = Sections.updated(former, parameters);
+            // Release 1.0.0 takes the key for damage, whatever its value.
+            if (updated.number("guest-order", 0) == 0) {
+                updated = updated.without("guest-order");
+            } else if (parameters.has("guest-order")) {
+                files.requireManagers("the option 'guest-order'", LrmStatus::knowsGuestOrder);
+            }
             SectionFile changed = file.with(
                     meansDefaultTime(parameters.text("failover-time")) ? updated.without("failover-time") : updated);
             if (ClusterOptions.of(changed).port() != ClusterOptions.of(file).port()) {

@@ -24,6 +24,11 @@ record OptionsExplanation(HaSnapshot snapshot, Resource resource) {
         if (!isWaiting) {
             return List.of();
         }
+        if (!ServiceIds.isHostService(resource.sid())) {
+            return List.of(
+                    "By the option guest-order, it waits for guests with a lower 'startup' order, for its own check,"
+                            + " or for its own 'up' delay. The deadline of that option ends the wait.");
+        }
         if (snapshot.resources().order().isCyclic(resource.sid())) {
             return List.of("Its start order has a cycle, so it never starts. Change the property 'after'.");
         }
