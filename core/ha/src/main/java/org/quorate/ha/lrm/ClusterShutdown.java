@@ -1,100 +1,74 @@
 package org.quorate.ha.lrm;
 
-import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
-import org.quorate.ha.status.GuardReport;
-import org.quorate.ha.status.GuardState;
-import org.quorate.ha.status.LrmMode;
-import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ShutdownOrder;
 
 /**
- * This node's part in a shutdown of the whole cluster. It stays up until all nodes have stopped their services, because the slowest
- * would otherwise lose quorum and have them killed.
+ * This LRM's part in a shutdown of the whole cluster. The machine does the rest: when the manager has ended, it stays up until all nodes
+ * have stopped their services, because the slowest would otherwise lose quorum and have them killed.
  */
 final class ClusterShutdown {
     private static final long HEAD_START_MILLIS = 25_000;
 
     private final HaEnvironment env;
-    private @Nullable ShutdownOrder order;
+    private boolean isUnderWay;
+    private long timeoutMillis;
     private long beganAtMillis;
 
     ClusterShutdown(HaEnvironment env) {
         this.env = env;
     }
 
-    /** Looks for an order, and returns whether this call has found one. */
-    boolean begins() {
-        if (order != null || env.machine().bootId().isEmpty()) {
-            return false;
-        }
+    /**
+     * Looks for an order, and returns whether there is one.
+     *
+     * @param hasCurrentFiles whether the order may come from /etc/pve, and not only from the machine
+     */
+    boolean begins(boolean hasCurrentFiles) {
         try {
-            ShutdownOrder found = env.store().readShutdownOrder();
-            if (found.concerns(env.node(), env.machine().bootId(), env.clock().epochSeconds())) {
-                order = found;
-                beganAtMillis = env.clock().monotonicMillis();
-                env.event(HaEvent.Kind.CLUSTER_SHUTDOWN, "", env.node(), "The whole cluster shuts down.");
+            env.machine().shutdownTimeout().ifPresent(this::begin);
+            if (!isUnderWay && hasCurrentFiles) {
+                ShutdownOrder order = env.store().readShutdownOrder();
+                if (order.concerns(
+                        env.node(), env.machine().bootId(), env.clock().epochSeconds())) {
+                    env.machine().joinShutdown(order.timeoutSeconds(), order.deadlineSeconds());
+                    begin(order.timeoutSeconds());
+                }
             }
         } catch (HaException failure) {
-            env.log().warn("unable to read whether the cluster is to shut down - " + failure.getMessage());
+            env.log().warn("unable to follow an order to shut the cluster down - " + failure.getMessage());
         }
-        return order != null;
+        return isUnderWay;
+    }
+
+    private void begin(int timeoutSeconds) {
+        isUnderWay = true;
+        timeoutMillis = timeoutSeconds * 1000L;
+        beganAtMillis = env.clock().monotonicMillis();
+        env.event(HaEvent.Kind.CLUSTER_SHUTDOWN, "", env.node(), "The whole cluster shuts down.");
     }
 
     boolean isUnderWay() {
-        return order != null;
+        return isUnderWay;
+    }
+
+    /** Returns how long the stops may wait for each other. The last ones need the other half of the time. */
+    long orderMillis() {
+        return isUnderWay ? timeoutMillis / 2 : Long.MAX_VALUE;
+    }
+
+    private boolean hasLasted(long millis) {
+        return isUnderWay && env.clock().monotonicMillis() - beganAtMillis >= millis;
     }
 
     boolean isOverdue() {
-        return order != null && env.clock().monotonicMillis() - beganAtMillis >= order.timeoutSeconds() * 1000L;
+        return hasLasted(timeoutMillis);
     }
 
     /** Returns whether the other nodes, which may have begun a round earlier, are about to power off and to take the quorum with them. */
     boolean isNearlyOverdue() {
-        return order != null
-                && env.clock().monotonicMillis() - beganAtMillis
-                        >= Math.max(order.timeoutSeconds() * 1000L - HEAD_START_MILLIS, order.timeoutSeconds() * 500L);
-    }
-
-    /** Returns whether no other node needs this one any more. */
-    boolean areOthersDone() {
-        return order == null || order.boots().keySet().stream().allMatch(this::isDone);
-    }
-
-    private boolean isDone(String node) {
-        if (node.equals(env.node()) || !env.view().isPresent(node)) {
-            return true;
-        }
-        try {
-            LrmStatus status = env.store().readLrmStatus(node);
-            GuardReport guard = status.guard();
-            return status.mode() == LrmMode.RESTART
-                    && guard != null
-                    && guard.state() == GuardState.RELEASED
-                    && guard.running().isEmpty();
-        } catch (HaException failure) {
-            env.log()
-                    .warn("unable to read whether node '" + node + "' has stopped its services - "
-                            + failure.getMessage());
-            return false;
-        }
-    }
-
-    /** Returns whether the machine has begun to power off. */
-    boolean powerOff() {
-        env.log()
-                .notice(
-                        isOverdue()
-                                ? "the time for the shutdown is up, powering off"
-                                : "all nodes are ready, powering off");
-        try {
-            env.machine().powerOff();
-            return true;
-        } catch (HaException failure) {
-            env.log().error("unable to power off - " + failure.getMessage());
-            return false;
-        }
+        return hasLasted(Math.max(timeoutMillis - HEAD_START_MILLIS, timeoutMillis / 2));
     }
 }

@@ -16,16 +16,12 @@ sealed interface Exit {
     /** The LRM collects its last jobs, and leaves the services to the guard. */
     record Detaching() implements Exit {}
 
-    /** In a shutdown of the cluster, the node keeps the quorum up until the other nodes have stopped their services. */
-    record AwaitingPeers() implements Exit {}
-
     record Ended() implements Exit {}
 
     default boolean canBecome(Exit next) {
         return switch (this) {
             case Running _ -> next instanceof Draining || next instanceof Detaching;
-            case Draining _ -> next instanceof AwaitingPeers || next instanceof Ended;
-            case Detaching _, AwaitingPeers _ -> next instanceof Ended;
+            case Draining _, Detaching _ -> next instanceof Ended;
             case Ended _ -> false;
         };
     }

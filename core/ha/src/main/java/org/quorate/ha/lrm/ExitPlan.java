@@ -18,13 +18,13 @@ record ExitPlan(LrmMode mode, boolean stopsServices) {
     static ExitPlan of(ExitReason reason, LrmMode present, HaEnvironment env) {
         HaLog log = env.log();
         String policy = env.settings().shutdownPolicy();
-        if (reason != ExitReason.RESTART) {
+        if (!reason.isRestart()) {
             log.info("got shutdown request with shutdown policy '" + policy + "'");
         }
         if (!List.of("conditional", "freeze", "failover", "migrate").contains(policy)) {
             log.error("unknown shutdown policy '" + policy + "', fall back to conditional");
         }
-        if (reason == ExitReason.RESTART) {
+        if (reason.isRestart()) {
             if (present == LrmMode.MAINTENANCE) {
                 log.notice("Restarting LRM in maintenance mode may be delayed until all services are moved");
                 return new ExitPlan(present, false);

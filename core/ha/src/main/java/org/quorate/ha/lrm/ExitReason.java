@@ -8,6 +8,13 @@ public enum ExitReason implements Keyword {
     DETACH,
     /** The manager ends, and releases its lease or its watchdog. The node stays up. */
     RESTART,
+    /** The same as {@link #RESTART}, but the guard is to stop afterwards, and would kill the services that it still has then. */
+    STOP_WITH_GUARD,
     REBOOT,
-    SHUTDOWN
+    SHUTDOWN;
+
+    /** Returns whether only the manager ends, while the node stays up. */
+    boolean isRestart() {
+        return this != REBOOT && this != SHUTDOWN;
+    }
 }

@@ -2,12 +2,14 @@ package org.quorate.ha.lrm;
 
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.quorate.base.BrokenInvariantException;
 import org.quorate.ha.HaException;
+import org.quorate.ha.HaTimes;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.fencing.RoundScheduler;
@@ -39,6 +41,7 @@ public final class Lrm implements LrmDaemon {
     static final int MAX_IDLE_ROUNDS = 60;
     static final long RESTART_PATIENCE_MILLIS = 90_000;
     private static final long HURRIED_ROUND_MILLIS = 2000;
+    private static final Set<LrmMode> ENDING_MODES = Set.of(LrmMode.RESTART, LrmMode.SHUTDOWN, LrmMode.MAINTENANCE);
 
     private final HaEnvironment env;
     private final HaLog log;
@@ -69,6 +72,7 @@ public final class Lrm implements LrmDaemon {
     private int idleRounds;
     private boolean needed = true;
     private boolean hasCurrentFiles;
+    private boolean isGuardToStop;
 
     public Lrm(HaEnvironment env, ResourceDriver driver, Workers workers) {
         this.env = env;
@@ -116,6 +120,10 @@ public final class Lrm implements LrmDaemon {
         if (!(exit instanceof Exit.Running)) {
             return;
         }
+        if (clusterShutdown.begins(false)) {
+            drain(ExitPlan.OF_CLUSTER, false);
+            return;
+        }
         // The manager is upgraded. The guard protects the services meanwhile, so they can still fail over if the node
         // dies. An open watchdog of the LRM would reset the node instead, so then the LRM must drain and release.
         if (reason == ExitReason.DETACH && protection.isLeaseOnly() && !prefersRelease()) {
@@ -124,8 +132,8 @@ public final class Lrm implements LrmDaemon {
             lease.detach();
             return;
         }
-        boolean isRestart = reason == ExitReason.RESTART || reason == ExitReason.DETACH;
-        drain(ExitPlan.of(isRestart ? ExitReason.RESTART : reason, mode, env), isRestart);
+        isGuardToStop = reason == ExitReason.STOP_WITH_GUARD;
+        drain(ExitPlan.of(reason, mode, env), reason.isRestart());
     }
 
     /**
@@ -158,16 +166,47 @@ public final class Lrm implements LrmDaemon {
     private void drain(ExitPlan plan, boolean isRestart) {
         advance(new Exit.Draining(plan, isRestart, env.clock().monotonicMillis()));
         if (plan.stopsServices()) {
-            // A paused service cannot be stopped, and would continue if the lease came back during the shutdown.
-            if (!killPausedServices()) {
-                log.warn("the guard has not killed the paused services yet");
-            }
-            queue.forgetFailedStops();
-            queueStops();
+            beginStops();
         }
         mode = plan.mode();
         if (!write()) {
             log.error("unable to update lrm status file - not quorate?");
+        }
+    }
+
+    private void beginStops() {
+        // A paused service cannot be stopped, and would continue if the lease came back during the shutdown.
+        if (!killPausedServices()) {
+            log.warn("the guard has not killed the paused services yet");
+        }
+        queue.guestOrder().beginShutdown(clusterShutdown.isUnderWay(), clusterShutdown.orderMillis());
+        queue.forgetFailedStops();
+        queueStops();
+    }
+
+    /**
+     * The script of a UPS stops the manager on all nodes, and then powers them off. The last LRM has lost its quorum by then, and can never
+     * release. If it waited, the watchdog would end its services instead, and the node would boot again on the battery. Any other outage may
+     * be short, so it takes a sign that the services are lost: the guard is to stop too, or the nodes that have left were ending as well.
+     */
+    private void stopServicesThatCannotBeReleased() {
+        if (!(exit instanceof Exit.Draining draining)
+                || stopsServices()
+                || state != LrmState.LOST_AGENT_LOCK
+                || env.clock().monotonicMillis() - stateSinceMillis < HaTimes.ROUND
+                || env.view().isQuorate()
+                || (protection.isLeaseOnly() && !lease.needsExtension())) {
+            return;
+        }
+        List<LrmMode> modesOfLostNodes = status.nodes.keySet().stream()
+                .filter(other -> status.isOnline(other) || status.stateOf(other) == NodeState.MAINTENANCE)
+                .filter(other -> !env.view().isPresent(other))
+                .map(other -> leases.currentReportOf(other).effectiveMode())
+                .toList();
+        if (isGuardToStop || (!modesOfLostNodes.isEmpty() && ENDING_MODES.containsAll(modesOfLostNodes))) {
+            log.notice("the manager cannot release the services without quorum, so it stops them");
+            exit = new Exit.Draining(new ExitPlan(mode, true), false, draining.sinceMillis());
+            beginStops();
         }
     }
 
@@ -216,7 +255,6 @@ public final class Lrm implements LrmDaemon {
                 switch (exit) {
                     case Exit.Running _, Exit.Draining _ -> manage(refreshed);
                     case Exit.Detaching _ -> collectLastJobs();
-                    case Exit.AwaitingPeers _ -> awaitPeers();
                     case Exit.Ended _ -> exit;
                 });
         protection.checkInvariants();
@@ -227,7 +265,7 @@ public final class Lrm implements LrmDaemon {
         if (queue.poll() || hadNews) {
             scheduler.expectAnswer();
         }
-        if (isDraining() || lease.isContained()) {
+        if (isDraining() || lease.isContained() || queue.guestOrder().isUnderWay()) {
             scheduler.shortenRounds();
         }
         return exit instanceof Exit.Running || isDraining()
@@ -248,10 +286,11 @@ public final class Lrm implements LrmDaemon {
         hasCurrentFiles = refreshed && current;
         instructions.noteHandled(reading.status());
         blockForeignServices(refreshed, current);
-        if (!isDraining() && current && clusterShutdown.begins()) {
+        if (!isDraining() && clusterShutdown.begins(current)) {
             drain(ExitPlan.OF_CLUSTER, false);
         }
         changeState();
+        stopServicesThatCannotBeReleased();
         boolean isDrained = !reading.isBinding()
                 ? ends(ExitDecision::withoutStatus)
                 : switch (state) {
@@ -263,7 +302,14 @@ public final class Lrm implements LrmDaemon {
         if (!clusterShutdown.isUnderWay()) {
             return endedIf(isDrained);
         }
-        return isDrained || ends(ExitDecision::lateInClusterShutdown) ? new Exit.AwaitingPeers() : exit;
+        if (!isDrained && !ends(ExitDecision::lateInClusterShutdown)) {
+            return exit;
+        }
+        // The release may have failed. An open watchdog would reset the node while it powers off, and it would stay on.
+        if (!act(Step.ABANDON)) {
+            log.warn("some services have not stopped");
+        }
+        return new Exit.Ended();
     }
 
     private boolean ends(Function<Observation, Decision> table) {
@@ -350,15 +396,19 @@ public final class Lrm implements LrmDaemon {
 
     /**
      * This write precedes the first binding status. If it had the mode active during a maintenance, the master would
-     * move services onto the node, and off it again. The predecessor's mode keeps an outdated request from counting.
+     * move services onto the node, and off it again. The predecessor's mode keeps an outdated request from counting. A shutdown of
+     * the cluster replaces that mode with restart.
      */
     private boolean writeFirstStatus() {
         if (!env.view().isQuorate()) {
             return false;
         }
         try {
+            LrmStatus former = env.store().readLrmStatus(node);
+            boolean hasRebooted = former.guard() != null
+                    && !former.guard().boot().equals(env.machine().bootId());
             if (!isDraining()
-                    && env.store().readLrmStatus(node).effectiveMode() == LrmMode.MAINTENANCE
+                    && (former.mode() == LrmMode.MAINTENANCE || (former.mode() == LrmMode.RESTART && hasRebooted))
                     && env.store().readManagerStatus().isMaintenanceRequested(node)) {
                 mode = LrmMode.MAINTENANCE;
             }
@@ -384,18 +434,6 @@ public final class Lrm implements LrmDaemon {
             write();
         }
         return endedIf(isDone);
-    }
-
-    private Exit awaitPeers() {
-        // If this node powered off first, a slower one would lose quorum, and be reset in the middle of its stops.
-        if (!clusterShutdown.isOverdue() && !clusterShutdown.areOthersDone()) {
-            return exit;
-        }
-        // The release may have failed. An open watchdog would reset the node while it powers off, and it would stay on.
-        if (!act(Step.ABANDON)) {
-            log.warn("some services have not stopped");
-        }
-        return endedIf(clusterShutdown.powerOff());
     }
 
     /** Reads the status, and returns whether it is binding. */
@@ -489,7 +527,7 @@ public final class Lrm implements LrmDaemon {
             gate.notePresentNodes();
             if (hasStatus) {
                 needed = services.blockForeignServices(status);
-                gate.update(status);
+                updateGate();
                 // The other side had the QDevice's vote, and may have run a service that is paused here. Old files have
                 // old fencing tokens too, and they stay old if they win the next merge. The paused instance would then
                 // continue with an outdated memory, so it is killed.
@@ -501,6 +539,14 @@ public final class Lrm implements LrmDaemon {
             }
         } catch (HaException failure) {
             log.error("unable to check the managed services - " + failure.getMessage());
+        }
+    }
+
+    /** The time in which no service may start does not count against the deadline of the guests' order. */
+    private void updateGate() {
+        gate.update(status);
+        if (gate.isOpen()) {
+            queue.guestOrder().follow(status, leases.options().guestOrderSeconds());
         }
     }
 
@@ -518,19 +564,30 @@ public final class Lrm implements LrmDaemon {
             }
             env.view().refresh();
             if (env.view().isQuorate()) {
-                gate.update(status);
+                updateGate();
             }
 
+            boolean mayStart = !awaitsMaintenance();
             return queue.run(
                     status,
                     protection
                             .permitsBy(status)
-                            .and(job -> job.state() != ServiceState.STARTED || gate.admits(job.sid())),
+                            .and(job -> job.state() != ServiceState.STARTED || (mayStart && gate.admits(job.sid()))),
                     scheduler.pollMillis() == Long.MAX_VALUE ? null : this::isUrgent);
         } catch (HaException failure) {
             log.error("got unexpected error - " + failure.getMessage());
             return false;
         }
+    }
+
+    /**
+     * The power has failed before the master could act on a request for maintenance. It is about to move the services, so a start after the
+     * boot would only interrupt them again.
+     */
+    private boolean awaitsMaintenance() {
+        return queue.results().isEmpty()
+                && status.stateOf(node) != NodeState.MAINTENANCE
+                && (status.isMaintenanceRequested(node) || env.store().isQueued("enable-node-maintenance " + node));
     }
 
     private int activeServices() {

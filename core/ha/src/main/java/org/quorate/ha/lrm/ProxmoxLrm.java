@@ -70,7 +70,7 @@ public final class ProxmoxLrm implements LrmDaemon {
             return;
         }
         exitRequested = true;
-        ExitPlan plan = ExitPlan.of(reason == ExitReason.DETACH ? ExitReason.RESTART : reason, mode, env);
+        ExitPlan plan = ExitPlan.of(reason, mode, env);
         if (plan.stopsServices()) {
             status.servicesOn(node).keySet().forEach(sid -> queue.add(Job.stop(sid)));
         }

@@ -2,6 +2,7 @@ package org.quorate.ha.spi;
 
 import java.util.Collections;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Supplier;
@@ -68,12 +69,17 @@ public interface Machine {
         return () -> Optional.of(new PowerOutcome("this machine cannot run fence agents"));
     }
 
+    /** Returns the timeout in seconds of the shutdown of the cluster in which this machine takes part. That needs no quorum. */
+    default OptionalInt shutdownTimeout() {
+        return OptionalInt.empty();
+    }
+
     /**
-     * Begins to power this machine off.
+     * Has the machine power off when its manager and those of the other nodes have ended, or at the timeout. A deadline of 0 is none.
      *
      * @throws HaException if that is refused
      */
-    default void powerOff() {
+    default void joinShutdown(int timeoutSeconds, int deadlineSeconds) {
         throw new HaException("this machine cannot power itself off");
     }
 }

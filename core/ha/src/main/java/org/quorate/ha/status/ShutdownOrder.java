@@ -11,9 +11,10 @@ import org.quorate.ha.HaException;
  *
  * @param timestamp the time of the order, in seconds since 1970
  * @param timeoutSeconds after this time a node powers off, even if others still stop their services
+ * @param deadlineSeconds after this time a node powers off by force; 0 for never. Release 1.0.0 ignores it.
  * @param boots the boot id of each node. The order ends for a node when it boots again, so nobody has to delete the file.
  */
-public record ShutdownOrder(long timestamp, int timeoutSeconds, SortedMap<String, String> boots) {
+public record ShutdownOrder(long timestamp, int timeoutSeconds, int deadlineSeconds, SortedMap<String, String> boots) {
     /** A node that has missed the order, and reads it after this many seconds, does not power off. */
     private static final long LIFETIME_SECONDS = 600;
 
@@ -27,11 +28,17 @@ public record ShutdownOrder(long timestamp, int timeoutSeconds, SortedMap<String
         SortedMap<String, String> boots = new TreeMap<>();
         root.path("boots").forEachEntry((node, boot) -> boots.put(node, boot.asText()));
         return new ShutdownOrder(
-                root.path("timestamp").asLong(), root.path("timeout").asInt(), boots);
+                root.path("timestamp").asLong(),
+                root.path("timeout").asInt(),
+                root.path("deadline").asInt(),
+                boots);
     }
 
     public String format() {
-        ObjectNode root = Json.object().put("timestamp", timestamp).put("timeout", timeoutSeconds);
+        ObjectNode root = Json.object()
+                .put("timestamp", timestamp)
+                .put("timeout", timeoutSeconds)
+                .put("deadline", deadlineSeconds);
         boots.forEach(root.putObject("boots")::put);
         return root.toString();
     }

@@ -125,6 +125,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     private long lrmPolledAt;
     private boolean awaitsReadiness;
     private int boots;
+    private OptionalInt shutdownTimeout = OptionalInt.empty();
 
     FakeNode(FakeCluster cluster, String name, HaPolicy policy) {
         this.cluster = cluster;
@@ -173,7 +174,18 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     }
 
     @Override
+    public OptionalInt shutdownTimeout() {
+        return shutdownTimeout;
+    }
+
+    /** The node stays up when its daemons have ended, as it does until the others are done. */
+    @Override
+    public void joinShutdown(int timeoutSeconds, int deadlineSeconds) {
+        shutdownTimeout = OptionalInt.of(timeoutSeconds);
+    }
+
     public void powerOff() {
+        shutdownTimeout = OptionalInt.empty();
         powered = false;
         crm = null;
         lrm = null;
@@ -215,7 +227,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
                     slowestCrmRoundNanos, ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before);
             if (crm.hasEnded()) {
                 crm = null;
-                if (exit != ExitReason.RESTART) {
+                if (exit != ExitReason.RESTART && exit != ExitReason.STOP_WITH_GUARD && shutdownTimeout.isEmpty()) {
                     powerOff();
                 }
             }

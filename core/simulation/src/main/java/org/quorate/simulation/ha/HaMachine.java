@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.base.VotequorumFlag;
@@ -62,6 +63,7 @@ public final class HaMachine {
     private final int links;
     private final SimulatedWatchdogDevice device;
     private final List<Runnable> blockedOnMount = new ArrayList<>();
+    private final GuardMemory guardMemory = new GuardMemory();
     private final DelayedLocks delayedLocks = new DelayedLocks();
     private final Map<HaMachine, Integer> observers = new HashMap<>();
     private @Nullable SimulatedGuardProcess guardProcess;
@@ -70,6 +72,7 @@ public final class HaMachine {
     /** Counts the changes of power, so that what was planned before one is dropped. */
     private int boots;
 
+    private OptionalInt shutdownTimeout = OptionalInt.empty();
     private int pids;
     private int holds;
     private int fencings;
@@ -149,6 +152,7 @@ public final class HaMachine {
         }
         // Otherwise the end of the managers would continue the shutdown, and cancel the boot after a reset.
         isGoingDown = false;
+        shutdownTimeout = OptionalInt.empty();
         killGuardProcess();
         guardProcess = null;
         killManagers();
@@ -211,8 +215,45 @@ public final class HaMachine {
         }
     }
 
+    /** Does what {@code quorate-shutdown@.service} does: it ends the managers, waits for the other machines and its turn, and powers off. */
+    public void joinShutdown(int timeoutSeconds) {
+        if (hasPower && !isGoingDown && shutdownTimeout.isEmpty()) {
+            shutdownTimeout = OptionalInt.of(timeoutSeconds);
+            all.onShutdown();
+            later(0, this::releaseManagers);
+            later(0, () -> awaitPeers(2 * timeoutSeconds));
+        }
+    }
+
+    private void awaitPeers(int polls) {
+        boolean isReady = managers == null
+                && (!hasQuorum()
+                        || all.contact(this).writers().stream()
+                                .allMatch(peer -> peer.nodeId() >= nodeId()
+                                        && peer.shutdownTimeout.isPresent()
+                                        && peer.managers == null));
+        if (isReady || polls == 0) {
+            shutDown(false);
+        } else {
+            later(HaSimulation.SECOND / 2, () -> awaitPeers(polls - 1));
+        }
+    }
+
+    OptionalInt shutdownTimeout() {
+        return shutdownTimeout;
+    }
+
+    GuardMemory guardMemory() {
+        return guardMemory;
+    }
+
     private void finishShutdown() {
-        files.stop();
+        if (shutdownTimeout.isPresent()) {
+            // As in the units, pmxcfs outlasts corosync. Otherwise the next boot would wait for newer files.
+            later(LAST_SECONDS_NANOS * 9 / 10, files::stop);
+        } else {
+            files.stop();
+        }
         node.shutDown();
         SimulatedGuardProcess running = guardProcess();
         if (running == null) {
@@ -225,6 +266,9 @@ public final class HaMachine {
 
     private void endPowerSoon() {
         later(LAST_SECONDS_NANOS, () -> {
+            if (shutdownTimeout.isPresent() && guardProcess != null) {
+                guardProcess.keepMemory();
+            }
             if (isToComeBack) {
                 reboot();
             } else {
@@ -279,8 +323,8 @@ public final class HaMachine {
 
     /** Starts the process of the CRM and the LRM, and the watchdog-mux that it wants. */
     public void startManagers() {
-        areManagersToStayDown = false;
-        if (!hasPower || isGoingDown || managers != null || areManagersStarting) {
+        areManagersToStayDown = shutdownTimeout.isPresent();
+        if (!hasPower || isGoingDown || areManagersToStayDown || managers != null || areManagersStarting) {
             return;
         }
         startGuardProcess();
@@ -660,7 +704,7 @@ public final class HaMachine {
     /** Returns whether no fault is in effect on the machine itself. */
     boolean isHealthy() {
         boolean awaitsPeer = managers != null && managers.exitReason() == ExitReason.RESTART && needsDeviceVote();
-        return !isGoingDown && !awaitsPeer && hasNoFault();
+        return !isGoingDown && shutdownTimeout.isEmpty() && !awaitsPeer && hasNoFault();
     }
 
     private boolean needsDeviceVote() {

@@ -65,7 +65,8 @@ final class SimulatedGuardProcess {
         });
         device.setTimeout(TIMEOUTS.present());
         if (machine.hasGuard()) {
-            turn(startGuard(TIMEOUTS));
+            all.violated(machine.guardMemory().start(startGuard(TIMEOUTS), machine));
+            turn(requireNonNull(guard));
         } else {
             tick();
         }
@@ -89,6 +90,7 @@ final class SimulatedGuardProcess {
                 timeouts,
                 machine.random().nextLong() | 1,
                 machine.guardMillis());
+        machine.guardMemory().watch(guard);
         return guard;
     }
 
@@ -206,6 +208,13 @@ final class SimulatedGuardProcess {
     /** Delivers SIGTERM to a process with a guard, and runs the action when it has ended. */
     void retire(Runnable action) {
         afterRetirement = action;
+    }
+
+    /** Lets a guard that ends cleanly in a shutdown of the cluster write its file. */
+    void keepMemory() {
+        if (guard != null && isReading() && guard.phase() == GuardStatus.Phase.IDLE && !hasClients()) {
+            machine.guardMemory().keep(guard.memory(machine.guardMillis()));
+        }
     }
 
     boolean isRetiring() {

@@ -31,7 +31,7 @@ public final class SimulatedOperator {
 
     private static final long RETRY_NANOS = 2 * HaSimulation.SECOND;
     private static final int COMMAND_TRIES = 5;
-    private static final int SHUTDOWN_TIMEOUT_SECONDS = 60;
+    public static final int SHUTDOWN_TIMEOUT_SECONDS = 60;
 
     /** A master that dies can lose a command (spec 75 §2.3), so the operator looks whether HA was armed. */
     private static final long LOOK_AGAIN_NANOS = 30 * HaSimulation.SECOND;
@@ -144,7 +144,7 @@ public final class SimulatedOperator {
                     mount.enter(CallKind.CALL).members().stream()
                             .map(member -> all.machine(member.nodeId()))
                             .forEach(machine -> boots.put(machine.name(), machine.bootId()));
-                    store.writeShutdownOrder(new ShutdownOrder(mount.wallClock(), SHUTDOWN_TIMEOUT_SECONDS, boots));
+                    store.writeShutdownOrder(new ShutdownOrder(mount.wallClock(), SHUTDOWN_TIMEOUT_SECONDS, 0, boots));
                 }));
     }
 

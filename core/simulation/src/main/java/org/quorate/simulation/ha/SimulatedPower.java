@@ -3,6 +3,7 @@ package org.quorate.simulation.ha;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.quorate.ha.config.FenceDevice;
@@ -58,7 +59,12 @@ record SimulatedPower(HaSimulation all, HaMachine machine) implements Machine {
     }
 
     @Override
-    public void powerOff() {
-        machine.later(0, () -> machine.shutDown(false));
+    public OptionalInt shutdownTimeout() {
+        return machine.shutdownTimeout();
+    }
+
+    @Override
+    public void joinShutdown(int timeoutSeconds, int deadlineSeconds) {
+        machine.joinShutdown(timeoutSeconds);
     }
 }

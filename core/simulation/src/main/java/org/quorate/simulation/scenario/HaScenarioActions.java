@@ -43,6 +43,7 @@ final class HaScenarioActions {
         REMOVE_NODE("delnode", ""),
         RENAME_BY_HAND("rename", "by-hand"),
         RENAME("rename", ""),
+        JOIN_SHUTDOWN("shutdown", "by-ups"),
         SHUTDOWN("shutdown", ""),
         REBOOT("reboot", ""),
         CONFIRM_OFF("confirm-off", "");
@@ -90,6 +91,7 @@ final class HaScenarioActions {
                 case REMOVE_NODE -> ha.membership().remove(machine, false);
                 case RENAME_BY_HAND -> ha.membership().rename(machine, true);
                 case RENAME -> ha.membership().rename(machine, false);
+                case JOIN_SHUTDOWN -> machine.joinShutdown(SimulatedOperator.SHUTDOWN_TIMEOUT_SECONDS);
                 case SHUTDOWN -> machine.shutDown(false);
                 case REBOOT -> machine.shutDown(true);
                 case CONFIRM_OFF -> ha.operator().confirmOff(machine);

@@ -147,9 +147,13 @@ final class RandomLeaseActions {
         steps.addAfter(random.nextInt(40_000), new QdeviceScenarioActions.CutOff(1, List.of(1)));
     }
 
+    /** Half of the time, a UPS tells each node directly, also one without quorum. */
     private void shutDownCluster(int millis) {
         add(new HaScenarioActions.ShutDownCluster());
         for (int node = 1; node <= setup.nodes(); node++) {
+            if (millis % 2 == 0) {
+                add(on(MachineVerb.JOIN_SHUTDOWN, node));
+            }
             steps.addAfter(15_000 + random.nextInt(millis), new ScenarioAction.NodeAction(NodeVerb.START, node));
         }
     }

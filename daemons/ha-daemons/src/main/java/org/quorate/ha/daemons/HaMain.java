@@ -27,6 +27,7 @@ import org.quorate.ha.daemons.linux.PveClusterView;
 import org.quorate.ha.daemons.linux.SocketGuardLink;
 import org.quorate.ha.daemons.linux.SocketWatchdog;
 import org.quorate.ha.daemons.linux.SystemHaClock;
+import org.quorate.ha.daemons.linux.ThreadWorkers;
 import org.quorate.ha.daemons.log.DaemonLog;
 import org.quorate.ha.daemons.log.FencingNotifier;
 import org.quorate.ha.daemons.log.JournalWriter;
@@ -48,6 +49,7 @@ import org.quorate.host.HaAutostart;
 import org.quorate.host.HeapShrinker;
 import org.quorate.host.HostName;
 import org.quorate.host.WatchdogAvailability;
+import org.quorate.host.systemd.ShutdownUnits;
 import org.quorate.host.systemd.Systemctl;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.event.Epoll;
@@ -87,6 +89,10 @@ public final class HaMain {
 
     public static void main(String[] arguments) throws InterruptedException {
         System.setProperty("slf4j.internal.verbosity", "ERROR");
+        // Only quorate-shutdown@.service passes this, after it has created the marker.
+        if (List.of(arguments).equals(List.of("--shutdown")) && Files.exists(ShutdownUnits.MARKER)) {
+            System.exit(new HaMain().shutDownNode() ? 0 : 1);
+        }
         if (arguments.length > 0) {
             boolean isHelp = List.of("-h", "--help").contains(arguments[0]);
             (isHelp ? System.out : System.err).print(USAGE);
@@ -106,6 +112,22 @@ public final class HaMain {
                         HaHistory.DIRECTORY, HaHistory.Writer.MANAGER, line -> journal.log(Level.WARNING, line))) {
             try {
                 return serve(daemon(HostName.shortName(), history));
+            } catch (IOException e) {
+                journal.log(Level.ERROR, "ERROR: " + e.getMessage());
+                return false;
+            }
+        }
+    }
+
+    private boolean shutDownNode() {
+        try (journal) {
+            try {
+                String node = HostName.shortName();
+                ProxmoxPerl perl = new ProxmoxPerl(ProxmoxPerl.MODULES);
+                HaLog log = new DaemonLog("shutdown", journal, notifier(perl));
+                GuestDriver guests = new GuestDriver(node, files, perl, log::info);
+                new NodeShutdown(environment(node, log), files, guests, new ThreadWorkers(log), Systemctl.LOCAL).run();
+                return true;
             } catch (IOException e) {
                 journal.log(Level.ERROR, "ERROR: " + e.getMessage());
                 return false;
@@ -135,14 +157,18 @@ public final class HaMain {
         return outcome != HaDaemon.Outcome.FAILED;
     }
 
-    private HaDaemon daemon(String node, HaHistory history) {
-        ProxmoxPerl perl = new ProxmoxPerl(ProxmoxPerl.MODULES);
-        FencingNotifier notifier = new FencingNotifier(
+    private FencingNotifier notifier(ProxmoxPerl perl) {
+        return new FencingNotifier(
                 perl,
                 files,
                 Executors.newSingleThreadExecutor(
                         Thread.ofPlatform().daemon().name("notifications").factory()),
                 journal::log);
+    }
+
+    private HaDaemon daemon(String node, HaHistory history) {
+        ProxmoxPerl perl = new ProxmoxPerl(ProxmoxPerl.MODULES);
+        FencingNotifier notifier = notifier(perl);
         HaLog crmLog = history.recordingCrm(new DaemonLog("crm", journal, notifier));
         HaLog lrmLog = history.recordingLrm(new DaemonLog("lrm", journal, notifier));
         return HaDaemon.of(
@@ -224,10 +250,7 @@ public final class HaMain {
             SystemTransition transition = SystemTransition.query(Systemctl.LOCAL);
             isMachineGoingDown = transition != SystemTransition.NONE;
             return switch (transition) {
-                case NONE ->
-                    ManagerJobs.isRestartUnderSameGuard(Systemctl.LOCAL, Files.exists(UPGRADING))
-                            ? ExitReason.DETACH
-                            : ExitReason.RESTART;
+                case NONE -> ManagerJobs.exitReason(Systemctl.LOCAL, Files.exists(UPGRADING));
                 case SHUTDOWN -> ExitReason.SHUTDOWN;
                 case REBOOT -> ExitReason.REBOOT;
             };

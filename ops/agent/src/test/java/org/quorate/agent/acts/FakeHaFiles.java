@@ -52,7 +52,8 @@ final class FakeHaFiles implements ClusterFileSystem, PmxcfsControl {
                 (_, _) -> Optional.empty(),
                 (_, _) -> false,
                 (_, _) -> List.of(),
-                () -> "boot");
+                () -> "boot",
+                HaHost.Power.NONE);
     }
 
     void setStatus(Consumer<ManagerStatus> change) {

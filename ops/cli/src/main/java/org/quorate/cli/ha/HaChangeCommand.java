@@ -105,13 +105,14 @@ record HaChangeCommand(
     }
 
     private static String shutdownPlan(JsonNode order) {
-        return "These nodes stop their HA services and power off: " + names(order.path("nodes"))
+        return "These nodes stop their HA services and power off: "
+                + (order.path("nodes").isEmpty() ? "only this one" : names(order.path("nodes")))
                 + ".\nEach waits for the others, but no longer than "
                 + order.path("timeout").asInt()
                 + " s. Nothing fails over, and the services start again when their nodes are back and have quorum."
                 + (order.path("absent").isEmpty()
                         ? ""
-                        : "\nThese nodes are absent and do not get the order: " + names(order.path("absent")) + '.');
+                        : "\nThese nodes do not get the order: " + names(order.path("absent")) + '.');
     }
 
     private static String names(JsonNode nodes) {

@@ -34,6 +34,7 @@ import org.quorate.posix.process.UnixAccounts;
 public final class HaTarget {
     private final LocalClusterOption local = new LocalClusterOption();
     private @Nullable Integer node;
+    private boolean isShutdown;
     private @Nullable DiagnosisTargetOptions diagnosis;
 
     private HaTarget() {}
@@ -44,6 +45,7 @@ public final class HaTarget {
         TerminalConsole console = new TerminalConsole(false);
         try {
             List<String> command = target.takeOptions(line);
+            target.isShutdown = HaSubcommand.of(command).equals(Optional.of(HaSubcommand.SHUTDOWN));
             return new HaCommandLine(
                             target::open,
                             target::collect,
@@ -96,6 +98,10 @@ public final class HaTarget {
     private HaCommandLine.Node open() throws IOException {
         try {
             if (node != null || local.isChosen() || (!HostClusterDetector.here().exists() && local.isRunning())) {
+                if (isShutdown) {
+                    throw new OperationException(
+                            "a local cluster has no machines; end it with " + local.command("down"));
+                }
                 LocalClusterDaemon daemon =
                         node == null ? local.firstRunning() : LocalClusterOption.node(local.cluster(), node);
                 return new HaCommandLine.Node(hostOf(daemon), _ -> LoadFigures.NONE);
@@ -106,7 +112,10 @@ public final class HaTarget {
         if (UnixAccounts.effectiveUser() != 0) {
             throw new OperationException("please run as root");
         }
-        LinuxManagedHost.INSTANCE.etcPve().requireMount();
+        // A node of a cluster shuts down also while pmxcfs is down. Any other machine must stay on.
+        if (!isShutdown || !HostClusterDetector.here().exists()) {
+            LinuxManagedHost.INSTANCE.etcPve().requireMount();
+        }
         HaHost host = HaHost.of(LinuxManagedHost.INSTANCE);
         return new HaCommandLine.Node(host, new ForecastLoads(LinuxManagedHost.INSTANCE.name(), host.files()));
     }
@@ -131,7 +140,8 @@ public final class HaTarget {
                 (_, _) -> Optional.empty(),
                 (_, _) -> false,
                 (_, _) -> List.of(),
-                Machine.PLAIN::bootId);
+                Machine.PLAIN::bootId,
+                HaHost.Power.NONE);
     }
 
     private static List<Integer> ringOf(LocalClusterDaemon daemon) throws OperationException {

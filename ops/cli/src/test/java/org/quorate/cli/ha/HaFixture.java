@@ -64,6 +64,11 @@ public final class HaFixture {
     HaHost.StorageExaminer storage = (_, _) -> List.of();
     HaHost.UnitExaminer units = (_, _) -> Optional.empty();
     HaHost.AddressExaminer addresses = (_, _) -> false;
+    Set<String> withoutApi = Set.of();
+
+    /** The node, which is empty for node1, the timeout and the deadline of each shutdown that has begun. */
+    final List<String> shutdowns = new ArrayList<>();
+
     boolean isTerminal;
     boolean answersYes;
     String typedPassword = "";
@@ -231,7 +236,13 @@ public final class HaFixture {
                 units,
                 addresses,
                 storage,
-                () -> "boot-node1");
+                () -> "boot-node1",
+                (node, timeout, deadline) -> {
+                    if (withoutApi.contains(node)) {
+                        throw new IOException("connection refused");
+                    }
+                    shutdowns.add(node + " " + timeout + " " + deadline);
+                });
     }
 
     private PmxcfsControl pmxcfs() {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,8 @@ class HaLeaseCommandsTest {
 
     @Test
     void theOptionsAreShownAndChanged() {
-        assertThat(cluster.output("options")).isEqualTo("failover-time 100\nlease-in-vms 0\nlease-port 5413\n");
+        assertThat(cluster.output("options"))
+                .isEqualTo("failover-time 100\nlease-in-vms 0\nlease-port 5413\nguest-order 0\n");
         cluster.output("options --failover-time 30 --lease-in-vms yes --lease-port 5413");
 
         assertThat(cluster.output("options --json"))
@@ -120,28 +122,61 @@ class HaLeaseCommandsTest {
         assertThat(cluster.output("shutdown --dry-run --json")).contains(WEB).doesNotContain(DB);
         assertThat(cluster.read(PveStore.SHUTDOWN)).isEmpty();
         assertThat(cluster.clusterLog).isEmpty();
+        assertThat(cluster.shutdowns).isEmpty();
 
         assertThat(cluster.output("shutdown --yes"))
                 .contains("power off: node1, node2.", "do not get the order: node3.");
         assertThat(ShutdownOrder.parse(cluster.read(PveStore.SHUTDOWN)))
                 .isEqualTo(new ShutdownOrder(
-                        NOW, 120, new TreeMap<>(Map.of("node1", "boot-node1", "node2", "boot-node2"))));
+                        NOW, 120, 0, new TreeMap<>(Map.of("node1", "boot-node1", "node2", "boot-node2"))));
         assertThat(cluster.clusterLog).hasSize(1);
     }
 
     @Test
-    void aShutdownNeedsQuorumResourcesAndEveryManager() throws IOException {
-        lease("node2", NOW, true);
-        assertThat(cluster.refusal("shutdown")).contains("node 'node2' is stopping or stopped");
-        lease("node2", NOW - 31, false);
-        assertThat(cluster.refusal("shutdown")).contains("node 'node2' has not reported for 31 s");
-        cluster.write(PveStore.lrmStatusPath("node2"), "{\"timestamp\": " + NOW + '}');
-        assertThat(cluster.refusal("shutdown")).contains("node 'node2' is that of Proxmox VE or an older release");
+    void aShutdownNeedsNeitherResourcesNorQuoratesManager() throws IOException {
         cluster.write("ha/quorate-resources.cfg", "");
-        assertThat(cluster.refusal("shutdown")).contains("no HA resource");
+        cluster.write(PveStore.lrmStatusPath("node2"), "{\"timestamp\": " + NOW + '}');
+        lease("node3", NOW, true);
+
+        assertThat(cluster.output("shutdown --deadline 90")).contains("power off: node1, node2, node3.");
+        assertThat(cluster.shutdowns).containsExactly(" 60 90", "node2 60 90", "node3 60 90");
+        assertThat(ShutdownOrder.parse(cluster.read(PveStore.SHUTDOWN)))
+                .isEqualTo(new ShutdownOrder(NOW, 60, 90, new TreeMap<>(Map.of("node1", "boot-node1"))));
+    }
+
+    @Test
+    void aShutdownNeedsNeitherQuorumNorTheFiles() throws IOException {
         cluster.setMembers(false, false);
-        assertThat(cluster.refusal("shutdown")).contains("no quorum");
+        cluster.output("shutdown --timeout 30 --deadline 90");
         assertThat(cluster.read(PveStore.SHUTDOWN)).isEmpty();
+
+        cluster.write(".members", "");
+        assertThat(cluster.output("shutdown --timeout 100 --deadline 90")).contains("power off: only this one.");
+        assertThat(cluster.shutdowns).containsExactly(" 30 90", "node2 30 90", " 60 90");
+    }
+
+    @Test
+    void aNodeWithoutAnApiGetsTheShutdownOnlyIfItsManagerRuns() throws IOException {
+        cluster.withoutApi = Set.of("node2", "node3");
+        lease("node3", NOW - 31, false);
+
+        HaFixture.Result result = cluster.run("shutdown");
+        assertThat(result.status()).isZero();
+        assertThat(result.out()).contains("power off: node1, node2.", "do not get the order: node3.");
+        assertThat(result.err()).contains("cannot tell node 'node3'").doesNotContain("node2");
+    }
+
+    @Test
+    void theOrderOfGuestsNeedsThisReleaseOnAllNodesAndLeavesNoKeyWhenItIsOff() throws IOException {
+        assertThat(cluster.refusal("options --guest-order 300")).contains("does not know the option 'guest-order'");
+        for (String node : List.of("node1", "node2", "node3")) {
+            cluster.write(PveStore.lrmStatusPath(node), "{\"quorate\": {\"features\": 3}}");
+        }
+        cluster.output("options --guest-order 300");
+        assertThat(cluster.output("options --json")).contains("\"guest_order\":300");
+
+        cluster.output("options --guest-order 0");
+        assertThat(cluster.read("ha/quorate.cfg")).doesNotContain("guest-order");
     }
 
     @Test

@@ -19,6 +19,7 @@ import org.quorate.management.ha.AddressReports;
 import org.quorate.management.ha.HaHost;
 import org.quorate.management.ha.HaOperations;
 import org.quorate.management.ha.HaRequest;
+import org.quorate.management.ha.NodePower;
 import org.quorate.management.ha.StorageReports;
 import org.quorate.management.ha.UnitReports;
 import org.quorate.management.host.Durability;
@@ -71,6 +72,17 @@ final class HaRequests {
                 AccessLevel.ROOT,
                 ParameterSchema.NONE,
                 (_, _) -> new StorageReports(managedHost).answer());
+        table.add(
+                "POST " + NodePower.PATH,
+                RequestSummary.change("Begin the part of this node in a shutdown of the cluster"),
+                AccessLevel.ROOT,
+                Durability.NONE,
+                HaRequest.SHUTDOWN.schema().required("timeout", ParameterFormat.integer(1, 3600)),
+                (parameters, _) -> {
+                    new NodePower(managedHost)
+                            .shutDown("", parameters.number("timeout", 0), parameters.number("deadline", 0));
+                    return null;
+                });
         for (HaRequest request : HaRequest.values()) {
             // Monitors poll the queries, and would repeat each warning about a file in the journal forever.
             HaOperations operations = new HaOperations(HaHost.of(managedHost), request.isChange() ? log : _ -> {});

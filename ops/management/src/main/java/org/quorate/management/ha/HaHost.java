@@ -44,7 +44,8 @@ public record HaHost(
         UnitExaminer units,
         AddressExaminer addresses,
         StorageExaminer storage,
-        Supplier<String> bootId) {
+        Supplier<String> bootId,
+        Power power) {
     /** Asks corosync for the ids of the nodes in its ring. */
     @FunctionalInterface
     public interface Ring {
@@ -80,6 +81,21 @@ public record HaHost(
         List<String> resetConditions(String node, boolean mayMount) throws IOException;
     }
 
+    /** Begins the part of a node in a shutdown of the cluster. */
+    @FunctionalInterface
+    public interface Power {
+        /** Switches nothing off. */
+        Power NONE = (_, _, _) -> {};
+
+        /**
+         * Returns as soon as the node has begun.
+         *
+         * @param node empty for this node, which needs no /etc/pve
+         * @param deadlineSeconds 0 for none
+         */
+        void shutDown(String node, int timeoutSeconds, int deadlineSeconds) throws IOException;
+    }
+
     /** Returns the host of a real node. */
     public static HaHost of(ManagedHost machine) {
         return new HaHost(
@@ -94,7 +110,8 @@ public record HaHost(
                 new UnitReports(machine)::of,
                 new AddressReports(machine),
                 new StorageReports(machine),
-                () -> bootIdOf(machine));
+                () -> bootIdOf(machine),
+                new NodePower(machine));
     }
 
     private static String bootIdOf(ManagedHost machine) {

@@ -57,7 +57,7 @@ public final class HaOperations {
      * of most changes is JSON's null.
      */
     public JsonNode run(HaRequest request, Map<String, String> parameters) throws OperationException {
-        if (!request.isChange()) {
+        if (!request.isChange() || request == HaRequest.SHUTDOWN) {
             return runWithoutSync(request, parameters);
         }
         try {
@@ -74,7 +74,7 @@ public final class HaOperations {
 
     private static Durability durabilityOf(HaRequest change) {
         return switch (change) {
-            case CONFIRM_OFF, DISARM, ENABLE_MAINTENANCE, SHUTDOWN -> Durability.BEST_EFFORT;
+            case CONFIRM_OFF, DISARM, ENABLE_MAINTENANCE -> Durability.BEST_EFFORT;
             default -> Durability.REQUIRED;
         };
     }
@@ -82,6 +82,9 @@ public final class HaOperations {
     /** Runs an operation as a step of a command that syncs at its end. */
     JsonNode runWithoutSync(HaRequest request, Map<String, String> parameters) throws OperationException {
         ValidatedParameters valid = request.check(parameters);
+        if (request == HaRequest.SHUTDOWN) {
+            return ShutdownOperation.of(host, console, valid).order();
+        }
         return HaFiles.query(host, console, isRoot, files -> {
             if (request.isChange()) {
                 return change(request, valid, files);
@@ -105,7 +108,8 @@ public final class HaOperations {
                 host.units(),
                 host.addresses(),
                 host.storage(),
-                host.bootId());
+                host.bootId(),
+                HaHost.Power.NONE);
         return new DryRun(
                 new HaOperations(inMemory, console, isRoot).runWithoutSync(request, parameters), files.written());
     }
@@ -148,9 +152,6 @@ public final class HaOperations {
         switch (request) {
             case MIGRATE, RELOCATE -> {
                 return commands.move(request == HaRequest.MIGRATE ? "migrate" : "relocate", parameters);
-            }
-            case SHUTDOWN -> {
-                return new ShutdownOperation(files, host, console).order(parameters);
             }
             case SET_OPTIONS -> new OptionOperations(files, console).set(parameters);
             case SET_FENCE_DEVICE -> new FenceDeviceOperations(files, host).set(parameters);

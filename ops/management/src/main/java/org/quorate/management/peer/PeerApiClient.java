@@ -37,11 +37,15 @@ public final class PeerApiClient {
     /** Sends a GET to the node that has this name in corosync.conf. */
     public JsonNode ask(String node, int patienceSeconds, String path, Map<String, String> parameters)
             throws IOException {
-        NodelistEntry peer = managedHost.etcPve().conf().nodes().stream()
+        return call(entryOf(node), patienceSeconds, "GET", path, parameters);
+    }
+
+    /** Returns the node that has this name in corosync.conf. */
+    public NodelistEntry entryOf(String node) throws IOException {
+        return managedHost.etcPve().conf().nodes().stream()
                 .filter(entry -> entry.name().equals(node))
                 .findFirst()
                 .orElseThrow(() -> new OperationException("it is not in corosync.conf"));
-        return call(peer, patienceSeconds, "GET", path, parameters);
     }
 
     /** Sends a GET that the pveproxy of a node without Quorate answers too. */

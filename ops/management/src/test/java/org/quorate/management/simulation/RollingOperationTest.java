@@ -398,7 +398,7 @@ class RollingOperationTest extends RollingTestBase {
         String boot = cluster.node("b").files.content(BootId.FILE).strip();
         write(
                 "ha/shutdown",
-                new ShutdownOrder(cluster.now().getEpochSecond(), 120, new TreeMap<>(Map.of("b", boot))).format());
+                new ShutdownOrder(cluster.now().getEpochSecond(), 120, 0, new TreeMap<>(Map.of("b", boot))).format());
         ends(Status.PAUSED, "the shutdown of the whole cluster");
         assertThat(jobs("b").begun).isEmpty();
     }

@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +26,7 @@ import org.quorate.host.BootId;
 import org.quorate.host.FenceAgent;
 import org.quorate.host.SharedStorageScan;
 import org.quorate.host.Subprocess;
+import org.quorate.host.systemd.ShutdownUnits;
 import org.quorate.host.systemd.Systemctl;
 
 /** The machine that the manager runs on. */
@@ -146,9 +149,21 @@ public final class LinuxMachine implements Machine {
     }
 
     @Override
-    public void powerOff() {
+    public OptionalInt shutdownTimeout() {
         try {
-            Systemctl.LOCAL.run(Systemctl.ANSWER_TIME, List.of("poweroff", "--no-block"));
+            return OptionalInt.of(
+                    Integer.parseInt(Files.readString(ShutdownUnits.MARKER).strip()));
+        } catch (NoSuchFileException none) {
+            return OptionalInt.empty();
+        } catch (IOException | NumberFormatException e) {
+            throw new HaException("cannot read " + ShutdownUnits.MARKER + ": " + e, e);
+        }
+    }
+
+    @Override
+    public void joinShutdown(int timeoutSeconds, int deadlineSeconds) {
+        try {
+            Systemctl.LOCAL.run(Systemctl.ANSWER_TIME, ShutdownUnits.begin(timeoutSeconds, deadlineSeconds));
         } catch (IOException e) {
             throw new HaException(String.valueOf(e.getMessage()), e);
         }

@@ -3,6 +3,7 @@ package org.quorate.ha.daemons.systemd;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import org.quorate.ha.lrm.ExitReason;
 import org.quorate.host.systemd.Systemctl;
 
 /** Finds out why systemd stops the manager. */
@@ -13,16 +14,22 @@ public final class ManagerJobs {
     private ManagerJobs() {}
 
     /**
-     * Returns whether the manager will be back soon, and the guard stays. A plain stop ends the lease instead, because operators of
-     * Proxmox VE stop the LRM in order to work on the network.
+     * Returns why the manager ends on a node that stays up. It detaches if it will be back soon, and the guard stays. A plain stop ends the
+     * lease instead, because operators of Proxmox VE stop the LRM in order to work on the network.
      */
-    public static boolean isRestartUnderSameGuard(Systemctl systemctl, boolean isUpgrade) throws IOException {
+    public static ExitReason exitReason(Systemctl systemctl, boolean isUpgrade) throws IOException {
         List<SystemdJob> jobs = SystemdJob.list(systemctl);
         boolean restarts =
                 jobs.stream().anyMatch(job -> MANAGER_UNITS.contains(job.unit()) && RESTARTS.contains(job.type()));
-        return (restarts || isUpgrade)
-                && jobs.stream()
-                        .noneMatch(job -> job.unit().equals("watchdog-mux.service")
-                                && (job.type().equals("stop") || RESTARTS.contains(job.type())));
+        List<String> ofGuard = jobs.stream()
+                .filter(job -> job.unit().equals("watchdog-mux.service"))
+                .map(SystemdJob::type)
+                .toList();
+        if (ofGuard.contains("stop")) {
+            return ExitReason.STOP_WITH_GUARD;
+        }
+        return (restarts || isUpgrade) && ofGuard.stream().noneMatch(RESTARTS::contains)
+                ? ExitReason.DETACH
+                : ExitReason.RESTART;
     }
 }

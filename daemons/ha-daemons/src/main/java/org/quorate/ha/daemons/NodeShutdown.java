@@ -1,0 +1,164 @@
+package org.quorate.ha.daemons;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.quorate.ha.HaException;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.spi.ClusterFileSystem;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.ResourceDriver;
+import org.quorate.ha.spi.Workers;
+import org.quorate.ha.status.JobResult;
+import org.quorate.ha.status.LrmState;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.store.PveStore;
+import org.quorate.host.systemd.ShutdownUnits;
+import org.quorate.host.systemd.Systemctl;
+
+/**
+ * One node's part in {@code ha-manager shutdown}, under either HA manager or none. It stops the guests and the manager, and then waits until
+ * the other nodes have done so, because they need this node's vote and its Ceph daemons for that. Its unit ends it at the timeout, and
+ * powers the node off however it has ended.
+ */
+final class NodeShutdown {
+    private static final String GUESTS_UNIT = "pve-guests.service";
+    private static final List<String> UNITS = List.of(GUESTS_UNIT, "pve-ha-lrm.service", "quorate-ha.service");
+    private static final long POLL_MILLIS = 500;
+
+    /** The watchdog of Proxmox's LRM fires 70 s after its last update, which is at most a round older than its last report. */
+    private static final long BEFORE_RESET_SECONDS = 55;
+
+    /** An LRM that has missed two reports has lost its lock. */
+    private static final long LOST_LOCK_SECONDS = 25;
+
+    private final HaEnvironment env;
+    private final ClusterFileSystem files;
+    private final ResourceDriver guests;
+    private final Workers workers;
+    private final Systemctl systemctl;
+
+    /** What the file of each other node said at first. It may be left from the last shutdown, so only a change counts. */
+    private final Map<String, String> firstSigns = new HashMap<>();
+
+    private @Nullable List<Supplier<OptionalInt>> stops;
+    private String lastProblem = "";
+
+    NodeShutdown(
+            HaEnvironment env, ClusterFileSystem files, ResourceDriver guests, Workers workers, Systemctl systemctl) {
+        this.env = env;
+        this.files = files;
+        this.guests = guests;
+        this.workers = workers;
+        this.systemctl = systemctl;
+    }
+
+    /** Returns when the node may power off. */
+    void run() throws IOException {
+        for (String unit : runningUnits()) {
+            env.log().info("stopping " + unit);
+            // Proxmox's LRM is ordered after the guests outside HA, but must release its watchdog while it has quorum.
+            systemctl.run(Systemctl.ANSWER_TIME, List.of("stop", "--no-block", "--job-mode=ignore-dependencies", unit));
+        }
+        while (!isReady(runningUnits())) {
+            env.clock().sleep(POLL_MILLIS);
+        }
+        env.log().notice("powering off");
+        // The next node waits for this one to leave, and should not wait for the rest of its shutdown too.
+        systemctl.run(Systemctl.ANSWER_TIME, List.of("stop", "corosync.service"));
+    }
+
+    private List<String> runningUnits() throws IOException {
+        List<String> query = new ArrayList<>(
+                List.of("list-units", "--plain", "--full", "--no-legend", "--state=active,activating,deactivating"));
+        query.addAll(UNITS);
+        return systemctl
+                .run(Systemctl.ANSWER_TIME, query)
+                .lines()
+                .map(line -> line.strip().split(" ", 2)[0])
+                .toList();
+    }
+
+    private boolean isReady(List<String> running) throws IOException {
+        try {
+            env.view().refresh();
+            if (running.stream().anyMatch(unit -> !unit.equals(GUESTS_UNIT))) {
+                preventReset(running.contains(GUESTS_UNIT));
+                return false;
+            }
+            boolean isDone = haveGuestsStopped() && running.isEmpty();
+            // Without quorum, no node can tell another how far it is.
+            return isDone && (!env.view().isQuorate() || mayLeave());
+        } catch (HaException failure) {
+            if (!lastProblem.equals(failure.getMessage())) {
+                lastProblem = String.valueOf(failure.getMessage());
+                env.log().warn("unable to use /etc/pve - " + lastProblem);
+            }
+            return running.isEmpty() && !env.view().isQuorate();
+        }
+    }
+
+    /**
+     * Without quorum, Proxmox's LRM neither stops its guests nor closes its watchdog, and holds up a regular shutdown until the node is
+     * reset. The node would then run until the battery is empty. So it powers off by force, after its guests if they are fast enough.
+     */
+    private void preventReset(boolean runsOtherGuests) throws IOException {
+        LrmStatus lrm = env.store().readLrmStatus(env.node());
+        boolean isArmed = lrm.state() == LrmState.ACTIVE || lrm.state() == LrmState.MAINTENANCE;
+        if (lrm.guard() != null || !isArmed || env.view().isQuorate()) {
+            return;
+        }
+        long silence = env.clock().epochSeconds() - lrm.timestamp();
+        if (silence >= (haveGuestsStopped() && !runsOtherGuests ? LOST_LOCK_SECONDS : BEFORE_RESET_SECONDS)) {
+            env.log().warn("Proxmox's HA manager cannot stop without quorum, so the node powers off by force");
+            systemctl.run(Systemctl.ANSWER_TIME, ShutdownUnits.cutPower());
+        }
+    }
+
+    /** Stops the HA guests that the manager has left running, as Proxmox's always does. One that fails to stop holds nothing up. */
+    private boolean haveGuestsStopped() {
+        if (stops == null) {
+            List<String> own = env.store().readResources().bySid().values().stream()
+                    .filter(each -> env.node().equals(each.home()) && guests.supports(ServiceIds.type(each.sid())))
+                    .map(Resource::sid)
+                    .toList();
+            stops = guests.running(own).stream()
+                    .map(sid -> workers.begin(() -> {
+                        env.log().info("stopping service " + sid);
+                        guests.stop(sid, OptionalInt.empty());
+                        return JobResult.SUCCESS;
+                    }))
+                    .toList();
+        }
+        return stops.stream().allMatch(stop -> stop.get().isPresent());
+    }
+
+    /**
+     * A node that is done keeps changing its file, which needs neither a common clock nor anybody who deletes the files.
+     *
+     * <p>The nodes then leave in the order of their names. If B stopped right after A, its pmxcfs might record that C could still write with
+     * A's vote. At the next boot, A and B would then wait for C.
+     */
+    private boolean mayLeave() {
+        files.createDirectory("ha");
+        files.write(signOf(env.node()), env.clock().monotonicMillis() + "\n");
+        boolean mayLeave = true;
+        for (String node : env.view().members().keySet()) {
+            String sign = files.read(signOf(node)).orElse("");
+            boolean hasChanged = !firstSigns.computeIfAbsent(node, _ -> sign).equals(sign);
+            boolean isWaiting = hasChanged && node.compareTo(env.node()) > 0;
+            mayLeave &= isWaiting || node.equals(env.node()) || !env.view().isPresent(node);
+        }
+        return mayLeave;
+    }
+
+    private static String signOf(String node) {
+        return PveStore.SHUTDOWN + '.' + node;
+    }
+}

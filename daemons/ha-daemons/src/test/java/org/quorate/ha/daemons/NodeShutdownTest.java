@@ -1,0 +1,238 @@
+package org.quorate.ha.daemons;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.base.RandomSource;
+import org.quorate.base.log.Level;
+import org.quorate.ha.HaPolicy;
+import org.quorate.ha.daemons.linux.LinuxMountPoint;
+import org.quorate.ha.daemons.linux.Pve2StatusService;
+import org.quorate.ha.daemons.linux.PveClusterView;
+import org.quorate.ha.daemons.linux.SocketWatchdog;
+import org.quorate.ha.spi.ClusterView;
+import org.quorate.ha.spi.HaClock;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.HaEvent;
+import org.quorate.ha.spi.HaLog;
+import org.quorate.ha.spi.ResourceDriver;
+import org.quorate.ha.spi.Workers;
+import org.quorate.ha.store.PveLocks;
+import org.quorate.ha.store.PveMount;
+import org.quorate.ha.store.PveStore;
+
+/** Node n1 of two under the manager of Proxmox VE, with a directory as /etc/pve. It runs one HA guest. */
+class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
+    private static final long START_SECONDS = 1_800_000_000;
+    private static final String LRM = "pve-ha-lrm.service";
+    private static final String GUESTS = "pve-guests.service";
+
+    private final Path mount;
+    private final PveMount files;
+    private final Set<String> units = new TreeSet<>(List.of(GUESTS, LRM));
+    private final List<String> actions = new ArrayList<>();
+    private LongConsumer eachSecond = _ -> {};
+    private long millis;
+    private long stopMillis = 5000;
+    private boolean isQuorate = true;
+
+    NodeShutdownTest(@TempDir Path mount) throws IOException {
+        this.mount = mount;
+        Files.createDirectories(mount.resolve("nodes/n1"));
+        Files.createDirectory(mount.resolve("ha"));
+        Files.createSymbolicLink(mount.resolve("local"), Path.of("nodes/n1"));
+        files = new PveMount(new LinuxMountPoint(mount));
+        files.write(".members", """
+                {"nodename": "n1", "cluster": {"quorate": 1}, "nodelist": {"n1": {"online": 1}, "n2": {"online": 1}}}""");
+        files.write(".vmlist", """
+                {"ids": {"100": {"node": "n1", "type": "qemu"}, "101": {"node": "n2", "type": "qemu"}}}""");
+        files.write("ha/resources.cfg", "vm: 100\n\nvm: 101\n");
+        files.write("ha/shutdown.n2", "left from the last shutdown");
+        files.write("nodes/n1/lrm_status", "{\"state\": \"active\", \"timestamp\": " + START_SECONDS + '}');
+    }
+
+    private List<String> shutDown() throws IOException {
+        ClusterView view = new PveClusterView("n1", files, () -> isQuorate, null, new Pve2StatusService());
+        HaEnvironment env = new HaEnvironment(
+                HaPolicy.SAFE,
+                view,
+                new PveStore(files, view::guestHomes, this, this::warn),
+                new PveLocks(files, this, this),
+                new SocketWatchdog(mount.resolve("no-socket")),
+                this,
+                this,
+                RandomSource.seeded(1));
+        new NodeShutdown(env, files, this, this, (_, arguments) -> systemctl(arguments)).run();
+        note("end");
+        return actions;
+    }
+
+    private Optional<String> systemctl(List<String> arguments) {
+        if (arguments.getFirst().equals("list-units")) {
+            return Optional.of(units.stream()
+                    .map(unit -> unit + " loaded active running\n")
+                    .collect(Collectors.joining()));
+        }
+        note(arguments.getFirst() + ' ' + arguments.getLast());
+        if (arguments.getFirst().equals("start")) {
+            // The power is off, which only the end of the wait can stand for.
+            units.clear();
+            stopMillis = 0;
+        }
+        return Optional.of("");
+    }
+
+    private void note(String action) {
+        actions.add(millis / 1000 + " " + action);
+    }
+
+    @Test
+    void theGuestsStopAfterTheManagerAndTheNodeWaitsForTheOtherOne() throws IOException {
+        eachSecond = second -> {
+            units.removeIf(unit -> second >= (unit.equals(LRM) ? 10 : 30));
+            if (second >= 60) {
+                files.write("ha/shutdown.n2", Long.toString(second));
+            }
+            assertThat(files.read("ha/shutdown.n1").isPresent()).isEqualTo(second > 30);
+        };
+        assertThat(shutDown())
+                .containsExactly(
+                        "0 stop " + GUESTS, "0 stop " + LRM, "10 stop vm:100", "60 stop corosync.service", "60 end");
+    }
+
+    @Test
+    void aNodeLeavesAfterThoseWhoseNamesComeFirst() throws IOException {
+        String members = """
+                {"nodename": "n1", "cluster": {"quorate": 1}, "nodelist": {"n0": {"online": %d}, "n1": {"online": 1}}}""";
+        eachSecond = second -> {
+            units.clear();
+            files.write("ha/shutdown.n0", Long.toString(second));
+            files.write(".members", members.formatted(second < 20 ? 1 : 0));
+        };
+        assertThat(shutDown()).endsWith("20 stop corosync.service", "20 end");
+    }
+
+    @Test
+    void withoutQuorumTheNodePowersOffByForceAfterItsGuests() throws IOException {
+        isQuorate = false;
+        eachSecond = _ -> units.remove(GUESTS);
+        assertThat(shutDown()).containsSubsequence("0 stop vm:100", "25 start quorate-power-cut@0.service");
+    }
+
+    @Test
+    void aSlowGuestDoesNotLetTheWatchdogFire() throws IOException {
+        isQuorate = false;
+        stopMillis = 600_000;
+        assertThat(shutDown()).contains("55 start quorate-power-cut@0.service");
+    }
+
+    @Test
+    void anIdleManagerNeedsNoForce() throws IOException {
+        isQuorate = false;
+        files.write("nodes/n1/lrm_status", "{\"state\": \"wait_for_agent_lock\", \"timestamp\": 1}");
+        eachSecond = _ -> units.clear();
+        assertThat(shutDown())
+                .endsWith("1 stop vm:100", "6 stop corosync.service", "6 end")
+                .noneMatch(action -> action.contains("power-cut"));
+    }
+
+    @Test
+    void aNodeWithoutItsFileSystemWaitsOnlyForItsUnits() throws IOException {
+        isQuorate = false;
+        Files.delete(mount.resolve(".members"));
+        eachSecond = second -> units.removeIf(_ -> second >= 7);
+        assertThat(shutDown()).endsWith("7 end");
+    }
+
+    @Override
+    public long monotonicMillis() {
+        return millis;
+    }
+
+    @Override
+    public long epochSeconds() {
+        return START_SECONDS + millis / 1000;
+    }
+
+    @Override
+    public void sleep(long time) {
+        millis += time;
+        assertThat(millis).as("the time of %s", actions).isLessThan(120_000);
+        if (millis % 1000 == 0) {
+            eachSecond.accept(millis / 1000);
+        }
+    }
+
+    @Override
+    public Supplier<OptionalInt> begin(IntSupplier work) {
+        long began = millis;
+        int result = work.getAsInt();
+        return () -> millis - began >= stopMillis ? OptionalInt.of(result) : OptionalInt.empty();
+    }
+
+    @Override
+    public void awaitAny(long time) {
+        sleep(time);
+    }
+
+    @Override
+    public boolean supports(String type) {
+        return true;
+    }
+
+    @Override
+    public Set<String> running(Collection<String> sids) {
+        return Set.copyOf(sids);
+    }
+
+    @Override
+    public void start(String sid) {
+        note("start " + sid);
+    }
+
+    @Override
+    public void stop(String sid, OptionalInt timeoutSeconds) {
+        note("stop " + sid);
+    }
+
+    @Override
+    public boolean move(String sid, String target, boolean live) {
+        note("move " + sid);
+        return false;
+    }
+
+    @Override
+    public void block(Set<String> unitSids) {
+        note("block " + unitSids);
+    }
+
+    @Override
+    public void log(Level level, String message) {
+        System.out.println(message);
+    }
+
+    @Override
+    public void event(HaEvent event) {
+        note(event.text());
+    }
+
+    @Override
+    public void notifyFencing(String node, boolean succeeded, String text) {
+        note(text);
+    }
+}
