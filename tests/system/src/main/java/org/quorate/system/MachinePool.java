@@ -83,6 +83,11 @@ final class MachinePool implements AutoCloseable {
         return Path.of(script("src/main/sh/make-workload-image").strip());
     }
 
+    /** Returns an image that has NUT, which is not set up. */
+    static Path upsImage() {
+        return Path.of(script("src/main/sh/make-ups-image").strip());
+    }
+
     /** Returns an image that has Ceph, and QEMU with its RBD client. */
     static Path cephImage() {
         return Path.of(script("src/main/sh/make-ceph-image").strip());
