@@ -401,6 +401,11 @@ public final class PveStore implements HaStore {
     }
 
     @Override
+    public boolean isQueued(String command) {
+        return text(COMMANDS).lines().anyMatch(command::equals);
+    }
+
+    @Override
     public void requestStopped(String sid) {
         locked(() -> {
             SectionFile file = read(SectionFormat.ofService(sid));
@@ -496,6 +501,11 @@ public final class PveStore implements HaStore {
             }
         }
         return Optional.empty();
+    }
+
+    @Override
+    public String readGuest(String sid, String node) {
+        return text(guestPath(sid, node));
     }
 
     @Override
