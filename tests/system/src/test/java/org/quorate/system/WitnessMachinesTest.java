@@ -107,6 +107,28 @@ class WitnessMachinesTest extends HaLeaseTestBase {
     }
 
     @Test
+    @MachineTestStep(from = "services")
+    @Order(2)
+    void afterAShutdownTheNodeThatLeftFirstRunsItsServices() throws IOException {
+        List<String> own = unitsOn(one);
+        MachinePool.inParallel(nodes(), node -> node.run("quorate ha-manager shutdown --yes --deadline 120"));
+        Deadline.slowlyPolled(Duration.ofSeconds(45))
+                .await("both nodes to be off", () -> running().isEmpty());
+        assertThat(nodes()).noneMatch(BootedMachine::wasReset);
+
+        Instant began = blackoutAndBoot(one);
+        put(one, "alone");
+        awaitHa(
+                "its services to run",
+                () -> own.stream()
+                        .allMatch(unit -> log.latest(unit).orElseThrow().first().isAfter(began)));
+        note("  " + one + " runs its services " + secondsBetween(began, Instant.now()) + " s after power-on");
+        two.bootAgain();
+        awaitAllServices();
+        assertThat(unitsOn(one)).isEqualTo(own);
+    }
+
+    @Test
     @MachineTestStep(from = "witnessed", to = "witnessed")
     @Order(3)
     void aPausedNodeWaitsForThePeerThatHasWrittenAndRaisesAnAlert() throws IOException {

@@ -2,11 +2,12 @@ package org.quorate.ha.daemons;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
@@ -43,9 +44,6 @@ final class NodeShutdown {
     private final ResourceDriver guests;
     private final Workers workers;
     private final Systemctl systemctl;
-
-    /** What the file of each other node said at first. It may be left from the last shutdown, so only a change counts. */
-    private final Map<String, String> firstSigns = new HashMap<>();
 
     private @Nullable List<Supplier<OptionalInt>> stops;
     private String lastProblem = "";
@@ -140,22 +138,30 @@ final class NodeShutdown {
     }
 
     /**
-     * A node that is done keeps changing its file, which needs neither a common clock nor anybody who deletes the files.
+     * A node that is done writes its boot id, and repeats those of the others. A file with this node's boot id cannot be left from an
+     * earlier shutdown. Nobody writes after the first node has left, or the witness would not let that node boot alone.
      *
      * <p>The nodes then leave in the order of their names. If B stopped right after A, its pmxcfs might record that C could still write with
      * A's vote. At the next boot, A and B would then wait for C.
      */
     private boolean mayLeave() {
-        files.createDirectory("ha");
-        files.write(signOf(env.node()), env.clock().monotonicMillis() + "\n");
-        boolean mayLeave = true;
-        for (String node : env.view().members().keySet()) {
-            String sign = files.read(signOf(node)).orElse("");
-            boolean hasChanged = !firstSigns.computeIfAbsent(node, _ -> sign).equals(sign);
-            boolean isWaiting = hasChanged && node.compareTo(env.node()) > 0;
-            mayLeave &= isWaiting || node.equals(env.node()) || !env.view().isPresent(node);
+        String boot = env.machine().bootId();
+        Map<String, String> signs = new TreeMap<>();
+        env.view().members().keySet().stream()
+                .filter(node -> !node.equals(env.node()) && env.view().isPresent(node))
+                .forEach(node -> signs.put(node, files.read(signOf(node)).orElse("")));
+        List<String> boots = Stream.concat(
+                        Stream.of(boot),
+                        signs.values().stream().flatMap(sign -> sign.lines().limit(1)))
+                .toList();
+        if (!signs.isEmpty()
+                && !files.read(signOf(env.node())).orElse("").lines().toList().containsAll(boots)) {
+            files.createDirectory("ha");
+            files.write(signOf(env.node()), String.join("\n", boots) + '\n');
         }
-        return mayLeave;
+        return signs.entrySet().stream()
+                .allMatch(sign -> sign.getKey().compareTo(env.node()) > 0
+                        && sign.getValue().contains(boot));
     }
 
     private static String signOf(String node) {

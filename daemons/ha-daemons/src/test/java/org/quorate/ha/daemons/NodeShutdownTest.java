@@ -26,10 +26,12 @@ import org.quorate.ha.daemons.linux.Pve2StatusService;
 import org.quorate.ha.daemons.linux.PveClusterView;
 import org.quorate.ha.daemons.linux.SocketWatchdog;
 import org.quorate.ha.spi.ClusterView;
+import org.quorate.ha.spi.GuardLink;
 import org.quorate.ha.spi.HaClock;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
+import org.quorate.ha.spi.Machine;
 import org.quorate.ha.spi.ResourceDriver;
 import org.quorate.ha.spi.Workers;
 import org.quorate.ha.store.PveLocks;
@@ -62,7 +64,7 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
         files.write(".vmlist", """
                 {"ids": {"100": {"node": "n1", "type": "qemu"}, "101": {"node": "n2", "type": "qemu"}}}""");
         files.write("ha/resources.cfg", "vm: 100\n\nvm: 101\n");
-        files.write("ha/shutdown.n2", "left from the last shutdown");
+        files.write("ha/shutdown.n2", "old-boot-2\nold-boot\n");
         files.write("nodes/n1/lrm_status", "{\"state\": \"active\", \"timestamp\": " + START_SECONDS + '}');
     }
 
@@ -76,7 +78,14 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
                 new SocketWatchdog(mount.resolve("no-socket")),
                 this,
                 this,
-                RandomSource.seeded(1));
+                RandomSource.seeded(1),
+                GuardLink.NONE,
+                new Machine() {
+                    @Override
+                    public String bootId() {
+                        return "boot-1";
+                    }
+                });
         new NodeShutdown(env, files, this, this, (_, arguments) -> systemctl(arguments)).run();
         note("end");
         return actions;
@@ -106,7 +115,7 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
         eachSecond = second -> {
             units.removeIf(unit -> second >= (unit.equals(LRM) ? 10 : 30));
             if (second >= 60) {
-                files.write("ha/shutdown.n2", Long.toString(second));
+                files.write("ha/shutdown.n2", "boot-2\nboot-1\n");
             }
             assertThat(files.read("ha/shutdown.n1").isPresent()).isEqualTo(second > 30);
         };
@@ -121,10 +130,16 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
                 {"nodename": "n1", "cluster": {"quorate": 1}, "nodelist": {"n0": {"online": %d}, "n1": {"online": 1}}}""";
         eachSecond = second -> {
             units.clear();
-            files.write("ha/shutdown.n0", Long.toString(second));
+            files.write("ha/shutdown.n0", "boot-0\nboot-1\n");
+            // A write that overlaps the departure of n0 would make n0 wait at its next boot.
+            if (second == 10) {
+                assertThat(files.read("ha/shutdown.n1")).contains("boot-1\nboot-0\n");
+                files.write("ha/shutdown.n1", "boot-1\nboot-0\nunchanged\n");
+            }
             files.write(".members", members.formatted(second < 20 ? 1 : 0));
         };
         assertThat(shutDown()).endsWith("20 stop corosync.service", "20 end");
+        assertThat(files.read("ha/shutdown.n1")).contains("boot-1\nboot-0\nunchanged\n");
     }
 
     @Test
