@@ -92,11 +92,13 @@ public final class Renumbering {
             next.setVersion(Math.max(next.version(), sharedVersion + 1));
 
             files.replace(PENDING, "", "rw-------");
-            files.replace(StandardPaths.COROSYNC_CONF, next.toBytes(), "rw-r--r--");
             if (!nextHosts.equals(hosts)) {
                 operator.print("replacing the addresses in " + HOSTS);
-                files.replace(HOSTS, nextHosts, "rw-r--r--");
+                Path target = files.isLink(HOSTS) ? HOSTS.resolveSibling(files.readLink(HOSTS)) : HOSTS;
+                files.replace(target, nextHosts, "rw-r--r--");
             }
+            // This comes last, because a reboot then completes the cluster, which refuses a second run.
+            files.replace(StandardPaths.COROSYNC_CONF, next.toBytes(), "rw-r--r--");
             operator.print("restarting corosync and pmxcfs with version " + next.version() + " of corosync.conf");
             managedHost.programs().must("systemctl", "restart", "pve-cluster", "corosync");
             operator.print("Run the same command on every other node. " + EtcPve.COROSYNC_CONF

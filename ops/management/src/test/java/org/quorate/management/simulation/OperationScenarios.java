@@ -10,6 +10,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.quorate.base.IpAddress;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
@@ -31,6 +32,7 @@ import org.quorate.management.change.LinkChange;
 import org.quorate.management.change.NodeRemoval;
 import org.quorate.management.change.NodeRename;
 import org.quorate.management.change.QdeviceSetup;
+import org.quorate.management.change.Renumbering;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.join.JoinClient;
@@ -66,6 +68,7 @@ final class OperationScenarios {
                         joins(beforeB, two, beforeC, three),
                         removals(two, three),
                         changes(three),
+                        renumberings(three),
                         devices(two),
                         withHaServices(two, three))
                 .flatMap(List::stream)
@@ -201,6 +204,55 @@ final class OperationScenarios {
                 OperationScenario.of("rotate ca", three, "b", rotateCa()),
                 OperationScenario.of("updatecerts --force", three, "", updatecerts("force", "1")),
                 OperationScenario.of("updatecerts with a damaged key of the CA", damaged, "", updatecerts()));
+    }
+
+    /** The first node stays without quorum, the second brings it back, and the third completes the cluster. */
+    static List<OperationScenario> renumberings(FakeCluster three) {
+        String pairs = "10.0.0.1=10.9.0.1 10.0.1.1=10.9.1.1 10.0.0.2=10.9.0.2 10.0.1.2=10.9.1.2"
+                + " 10.0.0.3=10.9.0.3 10.0.1.3=10.9.1.3";
+        FakeCluster none = moved(three, "a", "b", "c");
+        none.nodes.forEach(node -> node.put("/etc/hosts", "10.0.0.1 a\n10.0.0.2 b\n10.0.0.3 c\n"));
+        // Faults spare the reconciler, so a command does its part.
+        Operation publish = on("b", (managedHost, operator) -> {
+            try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator)) {
+                Renumbering renumbering = new Renumbering(managedHost);
+                if (renumbering.canFinish()) {
+                    renumbering.finish(operator);
+                }
+            }
+        });
+        Operation second = cluster -> renumber("b", pairs).run(cluster) && publish.run(cluster);
+        FakeCluster first = after(none, renumber("a", pairs));
+        return List.of(
+                OperationScenario.of("address renumber of the first node", none, "", renumber("a", pairs)),
+                OperationScenario.of("address renumber of the second node", first, "a", second),
+                OperationScenario.of(
+                        "address renumber of the last node",
+                        after(first, renumber("b", pairs)),
+                        "b",
+                        renumber("c", pairs)));
+    }
+
+    static Operation renumber(String label, String pairs) {
+        return on(
+                label,
+                (managedHost, operator) ->
+                        new Renumbering(managedHost).run(Renumbering.pairs(List.of(pairs.split(" "))), operator));
+    }
+
+    /** Returns the cluster after a cold start at which these machines have moved from 10.0.0.0/16 to 10.9.0.0/16. */
+    static FakeCluster moved(FakeCluster start, String... labels) {
+        FakeCluster moved = start.copy();
+        moved.nodes.forEach(FakeNode::switchOff);
+        for (String label : labels) {
+            FakeNode node = moved.node(label);
+            node.addresses = node.addresses.stream()
+                    .map(old -> IpAddress.of(old.toString().replace("10.0.", "10.9.")))
+                    .toList();
+            moved.addName(label, node);
+        }
+        moved.nodes.forEach(node -> node.boot(true));
+        return moved;
     }
 
     private static List<OperationScenario> devices(FakeCluster two) {

@@ -1,15 +1,17 @@
 package org.quorate.management.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.management.simulation.OperationScenarios.moved;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.quorate.base.IpAddress;
 import org.quorate.host.StandardPaths;
-import org.quorate.management.change.Renumbering;
+import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.keys.ClusterCertificates;
 
@@ -21,24 +23,8 @@ class RenumberingTest {
 
     private FakeCluster cluster = moved(RollingScenarios.WITH_HA, "a", "b", "c");
 
-    private static FakeCluster moved(FakeCluster start, String... labels) {
-        FakeCluster moved = start.copy();
-        moved.nodes.forEach(FakeNode::switchOff);
-        for (String label : labels) {
-            FakeNode node = moved.node(label);
-            node.addresses = node.addresses.stream()
-                    .map(old -> IpAddress.of(old.toString().replace("10.0.", "10.9.")))
-                    .toList();
-            moved.addName(label, node);
-        }
-        moved.nodes.forEach(node -> node.boot(true));
-        return moved;
-    }
-
     private boolean renumber(String label, String pairs) {
-        return cluster.node(label)
-                .run((host, console) ->
-                        new Renumbering(host).run(Renumbering.pairs(List.of(pairs.split(" "))), console));
+        return OperationScenarios.renumber(label, pairs).run(cluster);
     }
 
     private void succeeds(String label, String pairs) {
@@ -95,6 +81,56 @@ class RenumberingTest {
         assertThat(conf("a")).isEqualTo(conf("b"));
         succeeds("c", THREE);
         assertWhole();
+    }
+
+    @Test
+    void eachNodeSurvivesEveryFaultAtEveryCall() {
+        for (OperationScenario scenario : OperationScenarios.renumberings(RollingScenarios.WITH_HA)) {
+            OperationFaultsTest.assertSurvives(scenario, EnumSet.allOf(InjectedFault.class), _ -> true);
+        }
+    }
+
+    @Test
+    void aLateNodeKeepsWhatTheOthersHaveChangedMeanwhile() {
+        succeeds("a", THREE);
+        succeeds("b", THREE);
+        cluster = OperationScenarios.after(cluster, newVersion(), newVersion());
+        String newest = conf("a");
+        succeeds("c", THREE);
+        assertWhole();
+        assertThat(conf("c")).isEqualTo(newest);
+    }
+
+    /** Its corosync exits when it meets a higher version, and only a node with quorum hands that version out. */
+    @Test
+    void aNodeThatHadMissedAChangeNeedsTheCommandAgainOnceThereIsQuorum() {
+        FakeCluster behind = OperationScenarios.switchedOff(RollingScenarios.THREE, "c");
+        cluster = moved(OperationScenarios.after(behind, newVersion()), "a", "b", "c");
+        succeeds("a", THREE);
+        boolean _ = renumber("c", THREE);
+        succeeds("b", THREE);
+        assertThat(cluster.node("c").corosync).isNull();
+        succeeds("c", THREE);
+        assertWhole();
+    }
+
+    private static OperationScenario.Operation newVersion() {
+        return OperationScenarios.on("a", (host, console) -> {
+            try (CorosyncConfTransaction change = CorosyncConfTransaction.begin(host, console)) {
+                change.publish(_ -> {});
+            }
+        });
+    }
+
+    @Test
+    void aLinkedHostsFileStaysALink() throws IOException {
+        FakeNode node = cluster.node("a");
+        node.put("/etc/site/hosts", "10.0.0.1 a\n");
+        node.files.delete(HOSTS);
+        node.files.createLink(HOSTS, Path.of("/etc/site/hosts"));
+        succeeds("a", THREE);
+        assertThat(node.files.isLink(HOSTS)).isTrue();
+        assertThat(node.files.content(Path.of("/etc/site/hosts"))).isEqualTo("10.9.0.1 a\n");
     }
 
     @Test
