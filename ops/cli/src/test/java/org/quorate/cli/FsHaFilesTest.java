@@ -26,6 +26,8 @@ final class FsHaFilesTest {
             "ha/downgrade",
             "nodes/a/lrm_status",
             "priv/proving-nodes/a",
+            "priv/off-nodes/a",
+            "priv/boot-units/a",
             "priv/ha-lease.key");
 
     @RegisterExtension

@@ -141,6 +141,9 @@ final class HaRestoreRules implements RestoreFilter {
         if ((path + '/').startsWith(ProvingNodes.PATH + '/')) {
             return Optional.of("it follows the releases that the nodes run now");
         }
+        if (path.matches("priv/(off-nodes|boot-units)(/.*)?")) {
+            return Optional.of("it describes the nodes as they are now");
+        }
         if (path.startsWith("priv/lock/")) {
             return Optional.of("locks are never restored");
         }
