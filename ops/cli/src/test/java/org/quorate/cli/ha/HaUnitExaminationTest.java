@@ -107,6 +107,20 @@ class HaUnitExaminationTest {
     }
 
     @Test
+    void aNodeThatIsOffOnPurposeNeedsTheWordIfItStartsAPartOfTheUnit() throws IOException {
+        Confinement confined = new Confinement(Confinement.Level.CONFINED, "it is confined");
+        cluster.units = (_, _) -> Optional.of(new UnitReport(
+                true, true, false, confined, List.of("app@main.service"), Map.of(), List.of(), true, List.of()));
+        cluster.setMembers(true, false);
+        cluster.write("priv/off-nodes/node3", "absent\n");
+        cluster.write("priv/proving-nodes/node3", "");
+        cluster.write("priv/boot-units/node3", "app@main.service\n");
+        assertThat(cluster.refusal(ADD)).contains("--disabled-on node3");
+        cluster.write("priv/boot-units/node3", "app@other.service\n");
+        cluster.output(ADD);
+    }
+
+    @Test
     void aNodeThatDoesNotAnswerIsNamed() throws IOException {
         cluster.units = (_, _) -> {
             throw new IOException("connection refused");

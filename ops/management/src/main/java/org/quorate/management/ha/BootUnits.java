@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,27 +31,28 @@ public final class BootUnits {
 
     private final ManagedHost managedHost;
     private Optional<FileTime> listedReload = Optional.empty();
+    private String listedUnits = "";
 
     public BootUnits(ManagedHost managedHost) {
         this.managedHost = managedHost;
     }
 
-    /** Returns whether the node's list shows that it does not start the unit. After a downgrade, nothing keeps the list current. */
-    static boolean excludes(ClusterFileSystem files, String node, String unit) {
+    /** Returns whether the node's list shows that it starts neither the unit nor a part. After a downgrade, nothing keeps the list current. */
+    static boolean excludes(ClusterFileSystem files, String node, String unit, List<String> parts) {
         // systemctl quotes a name with a backslash, so the list lacks it.
         return !unit.contains("\\")
                 && files.read(ProvingNodes.PATH + '/' + node).isPresent()
                 && files.read(DIRECTORY + node)
-                        .filter(list -> list.lines().noneMatch(unit::equals))
+                        .filter(list -> list.lines().noneMatch(line -> line.equals(unit) || parts.contains(line)))
                         .isPresent();
     }
 
-    /** Updates the list after a reload of systemd. A node that is alone waits, because its peer would take a write for newer files. */
+    /** Updates the list after a reload or a restore. A node that is alone waits, because its peer would take a write for newer files. */
     public void publish() throws IOException {
         FileAccess files = managedHost.files();
         Path list = EtcPve.ROOT.resolve(DIRECTORY + managedHost.name());
         Optional<FileTime> reload = files.status(SYSTEMD, true).map(FileAccess.Status::mtime);
-        if (reload.isEmpty() || (reload.equals(listedReload) && files.exists(list))) {
+        if (reload.isEmpty() || (reload.equals(listedReload) && listedUnits.equals(files.text(list)))) {
             return;
         }
         Members members = managedHost.etcPve().members();
@@ -70,5 +72,6 @@ public final class BootUnits {
             managedHost.etcPve().write(list, units);
         }
         listedReload = reload;
+        listedUnits = units;
     }
 }

@@ -55,7 +55,7 @@ record UnitChecks(HaFiles files, HaHost host) {
         }
         List<String> notes = new ArrayList<>();
         SortedMap<String, UnitReport> reports = ask(resource.sid(), notes);
-        List<String> disabledOn = isNew ? disabledOn(resource) : List.of();
+        List<String> disabledOn = isNew ? disabledOn(resource, reports.values()) : List.of();
         if (isNew) {
             reports.forEach((node, report) -> requireNoHazard(resource, node, report));
             checkAbsentNodes(resource, disabledOn, reports.values()).ifPresent(notes::add);
@@ -176,10 +176,12 @@ record UnitChecks(HaFiles files, HaHost host) {
     }
 
     /** Adds to the operator's word the nodes that are off on purpose, and have said that they do not start the unit. */
-    private List<String> disabledOn(Resource resource) {
+    private List<String> disabledOn(Resource resource, Collection<UnitReport> reports) {
+        List<String> parts =
+                reports.stream().flatMap(report -> report.parts().stream()).toList();
         Stream<String> known = nodes(false).stream()
                 .filter(files.store::isMarkedOff)
-                .filter(node -> BootUnits.excludes(host.files(), node, ServiceIds.name(resource.sid())));
+                .filter(node -> BootUnits.excludes(host.files(), node, ServiceIds.name(resource.sid()), parts));
         return Stream.concat(resource.options().disabledOn().stream(), known)
                 .distinct()
                 .toList();

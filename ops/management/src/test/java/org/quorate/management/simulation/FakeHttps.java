@@ -3,6 +3,7 @@ package org.quorate.management.simulation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -146,7 +147,8 @@ record FakeHttps(FakeCluster cluster) implements HttpsConnector {
             if (target.unknownRoutes.contains(path)) {
                 throw new OperationException(OperationException.Kind.UNKNOWN_REQUEST, "not implemented");
             }
-            return service.api().answer(user, method, path, parameters);
+            JsonNode answer = service.api().answer(user, method, path, parameters);
+            return answer instanceof ObjectNode object ? object.remove(target.unknownMembers) : answer;
         } catch (IOException e) {
             OperationException exception = OperationException.of(e);
             return ApiJson.data(exception.kind().httpStatus(), "", ApiJson.failure(exception));

@@ -71,6 +71,9 @@ final class FakeNode {
     /** The paths that the service does not know, as in an older release. */
     final Set<String> unknownRoutes = new HashSet<>();
 
+    /** The members that the answers of the service lack, as in an older release. */
+    final Set<String> unknownMembers = new HashSet<>();
+
     /** The ids of the running containers. */
     final Set<String> containers = new HashSet<>();
 

@@ -106,6 +106,9 @@ class OffMarksTest extends RollingTestBase {
         succeeds(mark("node", "c"));
         cluster.offOnPurpose.add("c");
         refused(start(cluster, reboot("b", "c")), "node 'c' is off on purpose");
+        cluster.node("d").unknownMembers.add("knows_guests");
+        refused(start(cluster, reboot()), "node 'd' runs a release that cannot skip a node that is off");
+        cluster.node("d").unknownMembers.clear();
         assertThat(start(cluster, reboot())).as("%s", cluster.transcript).isTrue();
         assertThat(cluster.transcript).contains("a: c is off on purpose, and is skipped.");
         assertThat(state().plan().nodes()).containsExactly("b", "d", "e", "a");
@@ -138,6 +141,16 @@ class OffMarksTest extends RollingTestBase {
         cluster.node("b").boot(true);
         cluster.idle();
         assertThat(cluster.node("b").files.content(list)).isEqualTo("web.service\n");
+    }
+
+    /** A restore brings back an old list, and a node that is renamed or added can find that of another machine. */
+    @Test
+    void aNodeCorrectsAListThatItHasNotWritten() {
+        reload("web.service\n");
+        write("priv/boot-units/a", "ssh.service\n");
+        pass(Duration.ofSeconds(2));
+        assertThat(cluster.node("b").files.content(EtcPve.PRIVATE.resolve("boot-units/a")))
+                .isEqualTo("web.service\n");
     }
 
     private void reload(String pulledUnits) {
