@@ -102,7 +102,7 @@ class HaUnitExaminationTest {
         cluster.write("priv/proving-nodes/node3", "");
         assertThat(cluster.refusal("add systemd:ssh.service")).contains("--disabled-on node3");
 
-        assertThat(cluster.run(ADD).err()).doesNotContain("absent");
+        assertThat(cluster.run(ADD).err()).doesNotContain("absent").contains("'node3' is off", "when it last reported");
         assertThat(cluster.read(UNITS)).contains("app.service\n\tdisabled-on node3");
     }
 

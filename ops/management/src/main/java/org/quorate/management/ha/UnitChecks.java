@@ -59,6 +59,11 @@ record UnitChecks(HaFiles files, HaHost host) {
         if (isNew) {
             reports.forEach((node, report) -> requireNoHazard(resource, node, report));
             checkAbsentNodes(resource, disabledOn, reports.values()).ifPresent(notes::add);
+            disabledOn.stream()
+                    .filter(node -> !resource.options().disabledOn().contains(node))
+                    .forEach(node -> notes.add("Node '" + node
+                            + "' is off, and did not start this unit at boot when it last reported. If you have enabled the unit"
+                            + " there since, remove the service from HA before you start that node."));
         }
         if (reports.isEmpty()) {
             return new Verdict(false, disabledOn, notes);
