@@ -241,7 +241,7 @@ class HaUpsTest extends HaLeaseTestBase {
     void withoutHaResourcesTheGuestsOfAllNodesStopBeforeCephAndTheDeadlineHolds() throws IOException {
         String unit =
                 "systemd-run -p RemainAfterExit=yes -p TimeoutStopSec=infinity --unit %s -p 'ExecStop=/bin/sh -c \"%s\"' true";
-        two.output(unit.formatted("pve-guests", "sleep 15; echo guests >>/srv/shared/stops"));
+        two.output(unit.formatted("pve-guests -p RefuseManualStop=yes", "sleep 15; echo guests >>/srv/shared/stops"));
         one.output(unit.formatted("ceph-osd", "echo ceph >>/srv/shared/stops"));
         three.output(unit.formatted("hanging", "sleep 1d"));
 

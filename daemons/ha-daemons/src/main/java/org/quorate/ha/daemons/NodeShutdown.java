@@ -59,7 +59,10 @@ final class NodeShutdown {
 
     /** Returns when the node may power off. */
     void run() throws IOException {
-        for (String unit : runningUnits()) {
+        // pve-guests refuses a manual stop, so quorate-shutdown@.service conflicts with it instead.
+        for (String unit : runningUnits().stream()
+                .filter(each -> !each.equals(GUESTS_UNIT))
+                .toList()) {
             env.log().info("stopping " + unit);
             // Proxmox's LRM is ordered after the guests outside HA, but must release its watchdog while it has quorum.
             systemctl.run(Systemctl.ANSWER_TIME, List.of("stop", "--no-block", "--job-mode=ignore-dependencies", unit));

@@ -91,11 +91,14 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
         return actions;
     }
 
-    private Optional<String> systemctl(List<String> arguments) {
+    private Optional<String> systemctl(List<String> arguments) throws IOException {
         if (arguments.getFirst().equals("list-units")) {
             return Optional.of(units.stream()
                     .map(unit -> unit + " loaded active running\n")
                     .collect(Collectors.joining()));
+        }
+        if (arguments.getLast().equals(GUESTS)) {
+            throw new IOException("Operation refused, unit " + GUESTS + " may be requested by dependency only");
         }
         note(arguments.getFirst() + ' ' + arguments.getLast());
         if (arguments.getFirst().equals("start")) {
@@ -119,9 +122,13 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
             }
             assertThat(files.read("ha/shutdown.n1").isPresent()).isEqualTo(second > 30);
         };
-        assertThat(shutDown())
-                .containsExactly(
-                        "0 stop " + GUESTS, "0 stop " + LRM, "10 stop vm:100", "60 stop corosync.service", "60 end");
+        assertThat(shutDown()).containsExactly("0 stop " + LRM, "10 stop vm:100", "60 stop corosync.service", "60 end");
+    }
+
+    @Test
+    void theUnitStopsTheGuestsOutsideHaByADependency() throws IOException {
+        assertThat(Files.readAllLines(Path.of("../../packaging/files/lib/systemd/system/quorate-shutdown@.service")))
+                .contains("Conflicts=" + GUESTS);
     }
 
     @Test
