@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
+import org.quorate.ha.HaTimes;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.spi.ClusterFileSystem;
@@ -112,10 +113,14 @@ final class NodeShutdown {
     private void preventReset(boolean runsOtherGuests) throws IOException {
         LrmStatus lrm = env.store().readLrmStatus(env.node());
         boolean isArmed = lrm.state() == LrmState.ACTIVE || lrm.state() == LrmState.MAINTENANCE;
-        if (lrm.guard() != null || !isArmed || env.view().isQuorate()) {
+        long silence = env.clock().epochSeconds() - lrm.timestamp();
+        // An older report is from an LRM before this one, such as before the boot. Its watchdog would have fired.
+        if (lrm.guard() != null
+                || !isArmed
+                || silence > HaTimes.RESET_BOUND / 1000
+                || env.view().isQuorate()) {
             return;
         }
-        long silence = env.clock().epochSeconds() - lrm.timestamp();
         if (silence >= (haveGuestsStopped() && !runsOtherGuests ? LOST_LOCK_SECONDS : BEFORE_RESET_SECONDS)) {
             env.log().warn("Proxmox's HA manager cannot stop without quorum, so the node powers off by force");
             systemctl.run(Systemctl.ANSWER_TIME, ShutdownUnits.cutPower());

@@ -174,6 +174,16 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
     }
 
     @Test
+    void norDoesOneThatHasHadNoQuorumSinceTheBoot() throws IOException {
+        isQuorate = false;
+        files.write("nodes/n1/lrm_status", "{\"state\": \"active\", \"timestamp\": " + (START_SECONDS - 600) + '}');
+        units.remove(GUESTS);
+        eachSecond = _ -> units.clear();
+
+        assertThat(shutDown()).noneMatch(action -> action.contains("power-cut"));
+    }
+
+    @Test
     void aNodeWithoutItsFileSystemWaitsOnlyForItsUnits() throws IOException {
         isQuorate = false;
         Files.delete(mount.resolve(".members"));
