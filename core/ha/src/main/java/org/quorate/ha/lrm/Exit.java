@@ -21,7 +21,8 @@ sealed interface Exit {
     default boolean canBecome(Exit next) {
         return switch (this) {
             case Running _ -> next instanceof Draining || next instanceof Detaching;
-            case Draining _, Detaching _ -> next instanceof Ended;
+            case Draining draining -> next instanceof Ended || (draining.isRestart() && next instanceof Draining);
+            case Detaching _ -> next instanceof Ended;
             case Ended _ -> false;
         };
     }

@@ -286,7 +286,9 @@ public final class Lrm implements LrmDaemon {
         hasCurrentFiles = refreshed && current;
         instructions.noteHandled(reading.status());
         blockForeignServices(refreshed, current);
-        if (!isDraining() && clusterShutdown.begins(current)) {
+        // A restart can wait for long, and would leave the services running until the power is cut.
+        boolean staysUp = !(exit instanceof Exit.Draining draining) || draining.isRestart();
+        if (staysUp && clusterShutdown.begins(current)) {
             drain(ExitPlan.OF_CLUSTER, false);
         }
         changeState();

@@ -71,6 +71,15 @@ final class PowerFailureTest {
     }
 
     @Test
+    void soDoesOneWhoseManagerIsWaitingToRestart() {
+        host.connected = false;
+        host.stop(ExitReason.RESTART);
+        cluster.run(5);
+        host.joinShutdown(120, 0);
+        assertHostStopsItsGuestAndEnds();
+    }
+
+    @Test
     void anOrderOfRelease1StillReachesTheMachine() {
         cluster.write(
                 PveStore.SHUTDOWN,
