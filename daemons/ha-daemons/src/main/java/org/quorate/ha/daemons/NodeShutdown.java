@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
+import org.quorate.ha.HaTimes;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.spi.ClusterFileSystem;
@@ -59,7 +60,10 @@ final class NodeShutdown {
 
     /** Returns when the node may power off. */
     void run() throws IOException {
-        for (String unit : runningUnits()) {
+        // pve-guests refuses a manual stop, so quorate-shutdown@.service conflicts with it instead.
+        for (String unit : runningUnits().stream()
+                .filter(each -> !each.equals(GUESTS_UNIT))
+                .toList()) {
             env.log().info("stopping " + unit);
             // Proxmox's LRM is ordered after the guests outside HA, but must release its watchdog while it has quorum.
             systemctl.run(Systemctl.ANSWER_TIME, List.of("stop", "--no-block", "--job-mode=ignore-dependencies", unit));
@@ -109,10 +113,14 @@ final class NodeShutdown {
     private void preventReset(boolean runsOtherGuests) throws IOException {
         LrmStatus lrm = env.store().readLrmStatus(env.node());
         boolean isArmed = lrm.state() == LrmState.ACTIVE || lrm.state() == LrmState.MAINTENANCE;
-        if (lrm.guard() != null || !isArmed || env.view().isQuorate()) {
+        long silence = env.clock().epochSeconds() - lrm.timestamp();
+        // An older report is from an LRM before this one, such as before the boot. Its watchdog would have fired.
+        if (lrm.guard() != null
+                || !isArmed
+                || silence > HaTimes.RESET_BOUND / 1000
+                || env.view().isQuorate()) {
             return;
         }
-        long silence = env.clock().epochSeconds() - lrm.timestamp();
         if (silence >= (haveGuestsStopped() && !runsOtherGuests ? LOST_LOCK_SECONDS : BEFORE_RESET_SECONDS)) {
             env.log().warn("Proxmox's HA manager cannot stop without quorum, so the node powers off by force");
             systemctl.run(Systemctl.ANSWER_TIME, ShutdownUnits.cutPower());
