@@ -244,6 +244,7 @@ class HaUpsTest extends HaLeaseTestBase {
         two.output(unit.formatted("pve-guests -p RefuseManualStop=yes", "sleep 15; echo guests >>/srv/shared/stops"));
         one.output(unit.formatted("ceph-osd", "echo ceph >>/srv/shared/stops"));
         three.output(unit.formatted("hanging", "sleep 1d"));
+        three.output("printf '#!/bin/sh\\nexec sleep 1d' >/usr/local/bin/sync && chmod +x /usr/local/bin/sync");
 
         assertThat(one.output("ha-manager shutdown --deadline 75")).contains("power off: pvhp1, pvhp2, pvhp3.");
         awaitOff("without HA resources", List.of(one, two));
