@@ -81,8 +81,7 @@ final class LastTermTracker {
         long version =
                 isCurrentInMajority() ? Math.min(round.reach(), log.state().reach()) : round.reach();
         if (round.authority() == WriteAuthority.FORCED) {
-            // The operator has given up the absent nodes, so the witness must not stop this one when the QDevice votes
-            // again.
+            // The operator has given up the absent nodes, so the witness must not stop this one later.
             note(new TermEvent.Overridden());
         }
         note(

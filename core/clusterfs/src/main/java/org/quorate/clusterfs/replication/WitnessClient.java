@@ -1,7 +1,6 @@
 package org.quorate.clusterfs.replication;
 
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.WitnessRecord;
 import org.quorate.base.WitnessRecord.Request;
@@ -14,6 +13,8 @@ import org.quorate.clusterfs.commit.WitnessRule;
 /** Reads and writes qnetd's record for one of two nodes (docs/internals/witness.md). One request is under way at a time. */
 final class WitnessClient {
     private static final int POLL_TICKS = 10;
+
+    /** For how many ticks a node that has its peer's vote waits for the witness. */
     private static final int BYPASS_TICKS = 2;
 
     /** What the record means for a member that is alone, and is about to send its hello. */
@@ -45,12 +46,19 @@ final class WitnessClient {
 
     private int exchanges;
     private int ticksInExchange;
-    private boolean isFresh;
+    private int ticksToPoll;
     private boolean isAsking;
     private boolean mayWrite;
+
+    /** Whether the last answer is to a request of the current exchange. */
+    private boolean isFresh;
+
+    /** Whether a poll has been answered since {@link #needsExchange} last looked. */
     private boolean hasPolled;
-    private int ticksToPoll;
+
+    /** The witness that this member named in its last hello to the peer, and the one that the log has last named. */
     private long offered;
+
     private long logged;
 
     /** Whether the peer may have taken up this member's offer in a term that this member has not adopted. */
@@ -89,9 +97,8 @@ final class WitnessClient {
         boolean passes = new StaleFilesRule(Map.of(machine.self().nodeId(), last))
                 .awaited(version, false)
                 .isEmpty();
-        // With the peer's vote, the node must go on even if qnetd is down, and tells it afterwards. It still waits for
-        // a
-        // moment, because a peer that shuts down leaves the group just before it leaves the ring.
+        // With the peer's vote, the node must go on even if qnetd is down, and tells it afterwards. It still waits
+        // for a moment, because a peer that shuts down leaves the group just before it leaves the ring.
         boolean mayBypass =
                 passes && quorum.layout().ring().size() > 1 && (!isBound() || ticksInExchange >= BYPASS_TICKS);
         if (!isUsed() || !quorum.layout().hasDevice() || mayBypass) {
@@ -252,7 +259,7 @@ final class WitnessClient {
         boolean isRead = request.equals(Request.READ);
         written = isRead ? written : request;
         int exchange = exchanges;
-        quorum.witness().orElseThrow().ask(request, (Optional<WitnessRecord> answer) -> {
+        quorum.witness().orElseThrow().ask(request, answer -> {
             isAsking = false;
             record = answer.orElse(null);
             isFresh = exchange == exchanges;

@@ -39,8 +39,7 @@ final class WitnessRelay {
         answer(Optional.empty());
         caller = next;
         sequence++;
-        // A's request was held up until the vote had moved to B. If it went through, B would wait for a node without
-        // quorum.
+        // A's request was held up until the vote had moved to B. If it went through, B would wait for A.
         boolean writes =
                 request.revision() == combined().revision() && (device.lastPoll.castsVote() || !device.isContested());
         for (QnetdClientConnection link : device.links) {
