@@ -200,7 +200,7 @@ public final class Lrm implements LrmDaemon {
         }
         List<LrmMode> modesOfLostNodes = status.nodes.keySet().stream()
                 .filter(other -> status.isOnline(other) || status.stateOf(other) == NodeState.MAINTENANCE)
-                .filter(other -> !env.view().isPresent(other))
+                .filter(other -> !other.equals(node) && !env.view().isPresent(other))
                 .map(other -> leases.currentReportOf(other).effectiveMode())
                 .toList();
         if (isGuardToStop || (!modesOfLostNodes.isEmpty() && ENDING_MODES.containsAll(modesOfLostNodes))) {

@@ -133,8 +133,6 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
 
     @Test
     void aNodeLeavesAfterThoseWhoseNamesComeFirst() throws IOException {
-        String members = """
-                {"nodename": "n1", "cluster": {"quorate": 1}, "nodelist": {"n0": {"online": %d}, "n1": {"online": 1}}}""";
         eachSecond = second -> {
             units.clear();
             files.write("ha/shutdown.n0", "boot-0\nboot-1\n");
@@ -143,7 +141,8 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
                 assertThat(files.read("ha/shutdown.n1")).contains("boot-1\nboot-0\n");
                 files.write("ha/shutdown.n1", "boot-1\nboot-0\nunchanged\n");
             }
-            files.write(".members", members.formatted(second < 20 ? 1 : 0));
+            files.write(".members", """
+                    {"nodename": "n1", "cluster": {"quorate": 1}, "nodelist": {"n0": {"online": %d}, "n1": {"online": 1}}}""".formatted(second < 20 ? 1 : 0));
         };
         assertThat(shutDown()).endsWith("20 stop corosync.service", "20 end");
         assertThat(files.read("ha/shutdown.n1")).contains("boot-1\nboot-0\nunchanged\n");
