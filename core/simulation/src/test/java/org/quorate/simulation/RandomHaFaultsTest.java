@@ -50,4 +50,12 @@ final class RandomHaFaultsTest {
                     .isEqualTo(RandomHaClusterScenario.of(seed));
         }
     }
+
+    /** A running node was removed from the nodelist by hand, and its fence device switched it off without the usual delay. */
+    @Test
+    void aNodeThatIsRemovedByHandGetsTheFenceDelay() throws InterruptedException {
+        assertThat(FailingSeedSearch.ofSeeds(79_200_042, 1, RunKind.DIFFERENTIAL, 1)
+                        .failures())
+                .isEmpty();
+    }
 }

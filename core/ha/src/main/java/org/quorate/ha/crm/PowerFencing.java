@@ -352,8 +352,9 @@ final class PowerFencing {
         // A lease or a watchdog that will expire needs no agent, and the node can then return by itself. One that is
         // switched off stays off.
         boolean needsProof = wait.needsProof() || (guard != null && guard.state() == GuardState.LEASED_WITHOUT_RESET);
+        boolean wasRemovedEarlier = !env.view().members().containsKey(node) && !authority.hasSeen(node);
         return needsProof
-                && (!env.view().members().containsKey(node)
+                && (wasRemovedEarlier
                         || authority.isAbsentFor(
                                 node, isDuel && !leases.isHeard(node) ? HaTimes.LOCK_LIFETIME : HaTimes.FENCE_DELAY));
     }

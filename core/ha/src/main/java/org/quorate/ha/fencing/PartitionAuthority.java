@@ -97,7 +97,10 @@ public final class PartitionAuthority {
         // that are a few seconds late.
         long missingFrom =
                 now + (wasQuorate ? 0 : LeaseTimes.rejoinGrace(leases.options().failoverSeconds()));
-        env.view().members().forEach((node, present) -> {
+        Map<String, Boolean> presence = new HashMap<>(env.view().members());
+        // A node that was removed from the nodelist while it ran is absent from then on, like any other.
+        seen.forEach(node -> presence.putIfAbsent(node, false));
+        presence.forEach((node, present) -> {
             if (present) {
                 seen.add(node);
             }
