@@ -246,7 +246,7 @@ public final class GroupReplicator {
     public void configurationChanged(List<CpgProcessId> present, boolean somebodyJoined, ClockReading time) {
         setTime(time);
         lastConfiguration = time.elapsed();
-        boolean isEvicted = isMember() && machine.mode() != SyncMode.START && !present.contains(machine.self());
+        boolean isEvicted = isAdmitted() && !present.contains(machine.self());
         machine.configurationChanged(present, somebodyJoined);
         if (isEvicted) {
             // A process delivers each of its messages that any member delivers, and does so before its own leave.
@@ -303,6 +303,11 @@ public final class GroupReplicator {
     /** Returns whether this process is in the group or is joining it. */
     public boolean isMember() {
         return joined && !machine.mode().isOut();
+    }
+
+    /** Returns whether corosync has taken this process into the group. */
+    boolean isAdmitted() {
+        return isMember() && machine.mode() != SyncMode.START;
     }
 
     private boolean isReady() {

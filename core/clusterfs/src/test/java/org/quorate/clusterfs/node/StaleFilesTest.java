@@ -212,6 +212,23 @@ class StaleFilesTest extends SteppedGroupTestBase {
         assertWrites(b);
     }
 
+    /** systemd stops corosync first. pmxcfs then tries to join the group again and again, until it is stopped too. */
+    @Test
+    void aStopAfterThatOfCorosyncLeavesNoVoteBehind() throws Exception {
+        for (Member member : List.of(b, c)) {
+            member.writing.connectionLost(PmxcfsGroup.DCDB);
+            for (int second = 0; second < 10; second++) {
+                group.tick();
+            }
+            member.writing.stop();
+            member.restart();
+        }
+
+        form(true, b, c);
+
+        assertWrites(b);
+    }
+
     @Test
     void theVoteOfANodeWithoutPmxcfsMayHaveKeptTheAbsentNodeQuorate() throws Exception {
         shutDown(c);
