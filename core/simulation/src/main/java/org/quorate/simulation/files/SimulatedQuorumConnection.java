@@ -181,7 +181,8 @@ final class SimulatedQuorumConnection {
         if (!hasEngine()) {
             return;
         }
-        if (node.isPaused()) {
+        // The real process passes a loss of quorum on without a query, so a paused engine does not delay it.
+        if (node.isPaused() && heardQuorate) {
             scheduler.later(ProcessScheduler.RETRY_NANOS, this::readVotes);
             return;
         }

@@ -129,6 +129,11 @@ final class SingleHistory {
             Set<Integer> having = new HashSet<>(keepers);
             having.addAll(process.memberNodes());
             noteMissed(process, having);
+            // A node that was paused with a pending change commits it later, with the vote that has moved back to it.
+            if (replica(process.nodeId()).causes().contains(StaleWriteCause.MOVED_VOTE)
+                    && process.memberNodes().containsAll(keepers)) {
+                origin = originIn(process);
+            }
         }
         if (keepers.size() == all.machines().size() && all.isWhole()) {
             keepers.forEach(node -> replica(node).allHaveCaughtUp());
