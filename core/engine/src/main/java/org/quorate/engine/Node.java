@@ -173,6 +173,9 @@ public final class Node {
         if (!policy.waitsAcrossReload()) {
             services.votequorum().endWaitAtEveryReload();
         }
+        if (!policy.dropsExpiredDeviceVote()) {
+            services.votequorum().countExpiredDeviceVote();
+        }
         if (policy.evictsPmxcfs()) {
             services.cpg().evictUnresponsivePmxcfs();
         }

@@ -46,6 +46,11 @@ public interface NodePolicy extends KnetPolicy, TotemPolicy {
         return true;
     }
 
+    /** Returns whether a new ring leaves out the vote of a QDevice whose timeout has passed during a pause. */
+    default boolean dropsExpiredDeviceVote() {
+        return true;
+    }
+
     /** Returns whether a node of two that waits for its peer goes on waiting after a reload. */
     default boolean waitsAcrossReload() {
         return true;

@@ -111,4 +111,25 @@ class WitnessSimulationTest {
                     .isEqualTo(RandomWitnessScenario.of(seed));
         }
     }
+
+    /** corosync is paused between the loss of the QDevice's vote and the moment at which pmxcfs reads of it. */
+    @Test
+    void aPausedCorosyncDoesNotHideTheLossOfQuorum() throws InterruptedException {
+        assertThat(FailingSeedSearch.ofSeeds(79_003_047, 1, RunKind.WITNESS, 1).failures())
+                .isEmpty();
+    }
+
+    /** A paused node resumes after its peer has written and qnetd has lost its disk, and commits a change from before the pause. */
+    @Test
+    void aPendingChangeHasTheCauseOfTheGroupThatCommitsIt() throws InterruptedException {
+        assertThat(FailingSeedSearch.ofSeeds(79_004_048, 1, RunKind.WITNESS, 1).failures())
+                .isEmpty();
+    }
+
+    /** Node 1 is paused while it installs the ring without node 2, and resumes after qnetd has given the vote away. */
+    @Test
+    void aRingThatIsInstalledAfterAPauseDoesNotCountAnExpiredVote() throws InterruptedException {
+        assertThat(FailingSeedSearch.ofSeeds(79_005_809, 1, RunKind.WITNESS, 1).failures())
+                .isEmpty();
+    }
 }

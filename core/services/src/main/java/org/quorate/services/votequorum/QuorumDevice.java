@@ -24,7 +24,9 @@ public final class QuorumDevice {
     private final ServiceMessageSender channel;
     private final Cmap cmap;
     private final VotequorumLog log;
+    private final Timers clock;
     private final Timer timer;
+    private long pollDueNanos;
 
     private String name = "";
     private @Nullable Consumer<StatusCode> pendingRegistration;
@@ -46,6 +48,7 @@ public final class QuorumDevice {
         this.channel = channel;
         this.cmap = cmap;
         this.log = log;
+        this.clock = timers;
         this.timer = timers.create("quorum device poll", this::onTimeout);
     }
 
@@ -181,6 +184,7 @@ public final class QuorumDevice {
             sender.nodeInfo();
         }
         timer.start(settings.deviceTimeoutMs * NANOS_PER_MS);
+        pollDueNanos = clock.nowNanos() + settings.deviceTimeoutMs * NANOS_PER_MS;
         endPollWait();
         return StatusCode.OK;
     }
@@ -307,6 +311,16 @@ public final class QuorumDevice {
                     "waiting for quorum device %s poll (but maximum for %d ms)",
                     name,
                     settings.deviceSyncTimeoutMs);
+        }
+    }
+
+    /**
+     * Drops an expired vote before a new ring counts it. A is paused at the end of a synchronisation, and qnetd gives the vote to B.
+     * When A resumes, the ring's timers are due before that of the device, so A would announce quorum for a moment.
+     */
+    void dropExpiredVote() {
+        if (clock.nowNanos() > pollDueNanos) {
+            onTimeout();
         }
     }
 

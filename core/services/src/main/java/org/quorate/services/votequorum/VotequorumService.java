@@ -70,6 +70,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     private int[] announcedMembers = {};
 
     private RingId announcedRingId = RingId.NONE;
+    private boolean dropsExpiredDeviceVote = true;
     private boolean inSync;
     private boolean isWaitEndedByReload;
     /** Whether this round's node information has been sent. */
@@ -551,6 +552,9 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     @Override
     public void syncActivate() {
         lease.onNewRing();
+        if (dropsExpiredDeviceVote) {
+            device.dropExpiredVote();
+        }
         recalculate(false, false);
         announce();
         inSync = false;
@@ -559,6 +563,11 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     @Override
     public void syncAbort() {
         // The next round begins with syncInit, which starts over.
+    }
+
+    /** Makes a new ring count the QDevice's vote until its timer fires. Only the replay of older recordings needs this. */
+    public void countExpiredDeviceVote() {
+        dropsExpiredDeviceVote = false;
     }
 
     private void announce() {

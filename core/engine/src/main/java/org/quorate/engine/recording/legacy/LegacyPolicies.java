@@ -22,12 +22,21 @@ public final class LegacyPolicies {
             case 3 -> Optional.of(new EvictsOnSuspicion());
             case 9 -> Optional.of(new MulticastsAcks());
             case 12 -> Optional.of(new KeepsReplayedNumbers());
+            case 13 -> Optional.of(new CountsExpiredVotes());
             default -> Optional.empty();
         };
     }
 
+    /** The builds from 957c6695 on. */
+    private static class CountsExpiredVotes implements NodePolicy {
+        @Override
+        public boolean dropsExpiredDeviceVote() {
+            return false;
+        }
+    }
+
     /** The release 1.0.0. */
-    private static class KeepsReplayedNumbers implements NodePolicy {
+    private static class KeepsReplayedNumbers extends CountsExpiredVotes {
         @Override
         public boolean rewindsDuplicateWindow() {
             return false;
