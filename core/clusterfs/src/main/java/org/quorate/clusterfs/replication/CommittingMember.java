@@ -81,8 +81,7 @@ public final class CommittingMember {
     /** Records on disk that the process ends, and tells the others. No input may follow. */
     public void stop() {
         // At a shutdown corosync ends first, and the process keeps trying to join. A goodbye would record that the node
-        // went on
-        // voting, and it would wait for its peers at its next boot.
+        // went on voting, and it would wait for its peers at its next boot.
         if (replicator.isAdmitted()) {
             policy.sayGoodbye();
         }
