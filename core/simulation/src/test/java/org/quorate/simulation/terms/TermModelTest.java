@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,6 +49,20 @@ class TermModelTest {
             case OVERRIDE, LOWERED_VOTES, MIXED_GROUP, MOVED_VOTE, FORGOTTEN_JOIN, UNSYNCED_CHANGE ->
                 Cluster.TWO_NODES_WITH_QDEVICE;
         };
+        assertLoses(cluster, cause);
+    }
+
+    /**
+     * A writes alone, and the vote moves to B, which has seen no break. If qnetd loses its disk then, B sees the same as if A had never
+     * written. In that case it must go on, as it does with corosync's qnetd.
+     */
+    @Tag("soak")
+    @Test
+    void aMovedVoteLosesAChangeIfTheWitnessHasLostItsRecord() {
+        assertLoses(Cluster.TWO_NODES_WITH_WITNESS, LossCause.MOVED_VOTE);
+    }
+
+    private static void assertLoses(Cluster cluster, LossCause cause) {
         ModelSearch.Result result = new ModelSearch(cluster, Set.of(cause)).run(4);
         assertThat(result.violation()).startsWith("The change is lost");
         System.out.printf("%s in %s, %d faults: %s%n", cause, cluster, result.faults(), result.violation());
