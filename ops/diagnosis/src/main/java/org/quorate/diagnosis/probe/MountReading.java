@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.MountFacts;
+import org.quorate.ha.store.PveStore;
 
 /** Reads the details of a mount that answers: its usage, its locks, and the files by which nodes trust each other. */
 record MountReading(Map<String, Entry> entries, MountFacts.@Nullable Usage usage, Map<String, String> files) {
@@ -30,7 +31,7 @@ record MountReading(Map<String, Entry> entries, MountFacts.@Nullable Usage usage
     static final int MAX_FILE_BYTES = 131_072;
 
     private static final String LOCKS = "priv/lock/";
-    private static final String OFF_MARKS = "priv/off-nodes/";
+    private static final String OFF_MARKS = PveStore.OFF_MARKS + '/';
     private static final int MAX_LOCKS = 20;
     private static final long LARGE_BYTES = 900 << 10;
     private static final Pattern ENTRY = Pattern.compile("(?m)^(\\d{1,12}) (\\d{1,12}) (.{1,300})$");

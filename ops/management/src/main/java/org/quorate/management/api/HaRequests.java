@@ -77,7 +77,7 @@ final class HaRequests {
                 RequestSummary.change("Begin the part of this node in a shutdown of the cluster"),
                 AccessLevel.ROOT,
                 Durability.NONE,
-                HaRequest.SHUTDOWN.schema().required("timeout", ParameterFormat.integer(1, 3600)),
+                NodePower.PARAMETERS,
                 (parameters, _) -> {
                     new NodePower(managedHost)
                             .shutDown("", parameters.number("timeout", 0), parameters.number("deadline", 0));

@@ -47,7 +47,7 @@ final class HaParameters {
                     ? "a password cannot be empty, contain control characters, or begin or end with white space"
                     : null;
 
-    private static final int MAX_SHUTDOWN_SECONDS = 3600;
+    static final int MAX_SHUTDOWN_SECONDS = 3600;
 
     /** The properties of a resource that only Quorate has. */
     static final List<String> SERVICE_OPTIONS = Stream.of(ResourceOption.values())

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.quorate.host.systemd.ShutdownUnits;
+import org.quorate.management.ParameterFormat;
+import org.quorate.management.ParameterSchema;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.peer.PeerApiClient;
 
@@ -12,6 +14,10 @@ import org.quorate.management.peer.PeerApiClient;
 public record NodePower(ManagedHost machine) implements HaHost.Power {
     /** The route on which a node begins its part of a shutdown. */
     public static final String PATH = "/quorate/ha/shutdown/node";
+
+    /** The node that gives the order has chosen the timeout, so the route has no default. */
+    public static final ParameterSchema PARAMETERS =
+            HaParameters.SHUTDOWN.required("timeout", ParameterFormat.integer(1, HaParameters.MAX_SHUTDOWN_SECONDS));
 
     @Override
     public void shutDown(String node, int timeoutSeconds, int deadlineSeconds) throws IOException {

@@ -261,8 +261,10 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
             throws IOException {
         Map<String, NodeActivity> activities = new HashMap<>();
         List<String> obstacles = new ArrayList<>();
-        boolean skipsNodes = !new OffMarks(host).offNodes().isEmpty();
-        for (NodelistEntry node : new OffMarks(host).expectedNodes()) {
+        List<NodelistEntry> expected = new OffMarks(host).expectedNodes();
+        boolean skipsNodes =
+                expected.size() < host.etcPve().requireCluster().nodes().size();
+        for (NodelistEntry node : expected) {
             NodeActivity activity = NodeActivity.of(host, node);
             String subject = "node '" + node.name() + "' ";
             if (activity.busy()) {

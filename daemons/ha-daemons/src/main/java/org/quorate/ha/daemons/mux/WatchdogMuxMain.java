@@ -188,6 +188,11 @@ public final class WatchdogMuxMain {
         }
     }
 
+    /** The owner thread must not wait for systemd. */
+    private void beginPowerOff() {
+        Thread.ofPlatform().daemon().name("power off").start(this::powerOffBeforeReset);
+    }
+
     /** A node that is reset during a shutdown of the cluster would boot again. The device stays armed in case this fails. */
     private void powerOffBeforeReset() {
         try {
@@ -290,7 +295,7 @@ public final class WatchdogMuxMain {
         journal.log(level, line);
         if (level == Level.ERROR) {
             history.feedingStopped(line);
-            Thread.ofPlatform().daemon().name("power off").start(this::powerOffBeforeReset);
+            beginPowerOff();
         }
     }
 
@@ -298,7 +303,7 @@ public final class WatchdogMuxMain {
         journal.log(event == Guard.Event.FEEDING_STOPPED ? Level.WARNING : Level.NOTICE, text);
         history.guardEvent(event, text);
         if (event == Guard.Event.FEEDING_STOPPED) {
-            Thread.ofPlatform().daemon().name("power off").start(this::powerOffBeforeReset);
+            beginPowerOff();
         }
     }
 
