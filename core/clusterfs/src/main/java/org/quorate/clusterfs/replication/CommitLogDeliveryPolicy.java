@@ -303,7 +303,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         beginRound(machine.members().all(), machine.epoch().hashCode());
         areAllSynced = false;
         logged.keySet().retainAll(machine.members().all());
-        witness.exchangeBegins();
+        witness.exchangeBegins(probes.takeUnanswered());
         store(this::sendHello);
     }
 
@@ -347,6 +347,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     @Override
     public void extensionReceived(CpgProcessId sender, DcdbExtensionMessage message) {
+        probes.heardFrom(sender);
         switch (message.type()) {
             case DcdbExtensionMessage.HELLO -> {
                 // A process that has joined in another partition sent its ALIVE only there.

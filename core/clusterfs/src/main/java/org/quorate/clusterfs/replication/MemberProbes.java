@@ -17,6 +17,9 @@ final class MemberProbes {
     /** Whether a probe is in flight. More of them would pile up while the ring stalls. */
     private boolean isProbeUnderWay;
 
+    /** Whether no other member has sent anything since the last probe. */
+    private boolean isUnanswered;
+
     MemberProbes(ReplicationStateMachine machine) {
         this.machine = machine;
     }
@@ -34,8 +37,20 @@ final class MemberProbes {
                 .toList();
         if (!others.isEmpty() && !isProbeUnderWay) {
             isProbeUnderWay = true;
+            isUnanswered = true;
             machine.send(time -> DcdbExtensionMessage.probe(others, time));
         }
+    }
+
+    void heardFrom(CpgProcessId sender) {
+        isUnanswered &= sender.equals(machine.self());
+    }
+
+    /** Returns whether the last probe has had no answer, and forgets it. */
+    boolean takeUnanswered() {
+        boolean result = isUnanswered;
+        isUnanswered = false;
+        return result;
     }
 
     /** Returns whether the probe asks this member for a sign of life. */

@@ -79,9 +79,11 @@ final class WitnessClient {
         return isUsed() && (log.lastTerm().witness().id() != 0 || isOfferOpen);
     }
 
-    void exchangeBegins() {
+    /** @param isAfterEviction whether the peer has left without answering a probe */
+    void exchangeBegins(boolean isAfterEviction) {
         exchanges++;
-        ticksInExchange = 0;
+        // Writes have already waited for the eviction, and a sick peer is not one that is about to leave the ring.
+        ticksInExchange = isAfterEviction ? 1 : 0;
         isFresh = false;
     }
 
