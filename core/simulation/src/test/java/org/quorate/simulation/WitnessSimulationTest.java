@@ -104,6 +104,21 @@ class WitnessSimulationTest {
                 .isEmpty();
     }
 
+    /** Node 2 is evicted, and qnetd restarts unnoticed. Node 1 must still write within 3 s. */
+    @ParameterizedTest
+    @ValueSource(longs = {79_502_650, 79_504_305})
+    void theWaitForALostQnetdIsShorterAfterAnEviction(long seed) throws InterruptedException {
+        assertThat(FailingSeedSearch.ofSeeds(seed, 1, RunKind.WITNESS, 1).failures())
+                .isEmpty();
+    }
+
+    /** Node 1 is back in the ring before the slow second qnetd has answered node 2. */
+    @Test
+    void aNodeWhosePeerReturnsBeforeItsTermMayWaitForQnetd() throws InterruptedException {
+        assertThat(FailingSeedSearch.ofSeeds(79_501_208, 1, RunKind.WITNESS, 1).failures())
+                .isEmpty();
+    }
+
     @Test
     void aScriptReadsBack() throws ScenarioSyntaxException {
         for (long seed = 0; seed < 50; seed++) {

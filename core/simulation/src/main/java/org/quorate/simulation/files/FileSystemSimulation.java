@@ -339,6 +339,7 @@ public final class FileSystemSimulation implements SimulationObserver {
 
     void applied(SimulatedPmxcfsProcess process, TreeRevision treeRevision) {
         process.applied();
+        witness().ifPresent(witness -> witness.applied(process));
         note(history.applied(process, treeRevision));
     }
 

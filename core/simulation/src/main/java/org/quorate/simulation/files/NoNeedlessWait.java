@@ -8,8 +8,8 @@ import org.quorate.simulation.InvariantViolation;
 /**
  * Checks that a group does not wait for newer files that cannot exist (docs/internals/filesystem-guarantees.md#old-files-accept-no-writes). It never waits
  * if it has all nodes, if a member has been in a quorate group ever since it applied a change (unless the witness
- * knows better), or if it is a majority that has booted after a calm cluster lost power all at once. Nor does one of two
- * nodes for which the witness vouches.
+ * knows better, or must be asked and is out of reach), or if it is a majority that has booted after a calm cluster
+ * lost power all at once. Nor does one of two nodes for which the witness vouches.
  */
 final class NoNeedlessWait {
     /** After this time without a fault, every disk has the current term. */
@@ -72,7 +72,8 @@ final class NoNeedlessWait {
         }
         if (process.isCurrent()
                 && all.witness()
-                        .filter(witness -> witness.isOvertaken(process.nodeId()))
+                        .filter(witness -> witness.isOvertaken(process.nodeId())
+                                || witness.cannotRuleOutOvertaking(process, all.nowNanos() - POLL_NANOS))
                         .isEmpty()) {
             return "it has neither lost quorum nor left the group since its last change";
         }

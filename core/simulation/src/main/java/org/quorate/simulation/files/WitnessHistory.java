@@ -20,6 +20,10 @@ final class WitnessHistory {
     /** The nodes whose peer has had quorum without them since the two were last together. */
     private final Set<Integer> overtaken = new HashSet<>();
 
+    /** The nodes that have had quorum without their peer, and have not yet applied a change in a term of their own. */
+    private final Set<Integer> withoutOwnTerm = new HashSet<>();
+
+    private long lastUnsoundNanos = Long.MIN_VALUE;
     private long soundSinceNanos;
     private int diskFaults;
     private int diskFaultsWhenAgreed = -1;
@@ -37,6 +41,10 @@ final class WitnessHistory {
         }
         if (!overtaken.isEmpty() && all.isWhole()) {
             overtaken.clear();
+            withoutOwnTerm.clear();
+        }
+        if (!devices.areWitnessesSound()) {
+            lastUnsoundNanos = all.nowNanos();
         }
         List<SimulatedFileSystem> machines = all.machines();
         if (machines.size() == 2
@@ -84,8 +92,25 @@ final class WitnessHistory {
             all.machines().stream()
                     .map(machine -> machine.node().nodeId())
                     .filter(node -> !ring.contains(node))
-                    .forEach(overtaken::add);
+                    .filter(overtaken::add)
+                    .forEach(_ -> withoutOwnTerm.add(nodeId));
         }
+    }
+
+    void applied(SimulatedPmxcfsProcess process) {
+        if (process.members().size() == 1) {
+            withoutOwnTerm.remove(process.nodeId());
+        }
+    }
+
+    /**
+     * Returns whether a node cannot know that its peer has not written, because the peer is back in the ring before the node has begun
+     * a term, and qnetd has been out of reach since the given time. The mutant {@code terms-witness-overtaken} goes on, and loses a change.
+     */
+    boolean cannotRuleOutOvertaking(SimulatedPmxcfsProcess process, long sinceNanos) {
+        return withoutOwnTerm.contains(process.nodeId())
+                && process.ringNodes().size() > 1
+                && lastUnsoundNanos >= sinceNanos;
     }
 
     boolean isOvertaken(int nodeId) {
