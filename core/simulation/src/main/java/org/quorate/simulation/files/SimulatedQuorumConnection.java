@@ -178,15 +178,15 @@ final class SimulatedQuorumConnection {
     }
 
     private void readVotes() {
-        if (!hasEngine()) {
+        // The real process passes a loss of quorum on without a query, so it needs no engine that runs.
+        if (!hasEngine() && heardQuorate) {
             return;
         }
-        // The real process passes a loss of quorum on without a query, so a paused engine does not delay it.
         if (node.isPaused() && heardQuorate) {
             scheduler.later(ProcessScheduler.RETRY_NANOS, this::readVotes);
             return;
         }
-        VotequorumInfo votes = node.node().quorumStatus().votes();
+        VotequorumInfo votes = hasEngine() ? node.node().quorumStatus().votes() : null;
         hasDevice = votes != null && votes.qdeviceVotes() > 0;
         isArithmetic = votes != null && (votes.flags() & MORE_THAN_ARITHMETIC) == 0;
         // The real process does not read the votes of a ring without quorum.
