@@ -161,6 +161,24 @@ class WitnessMachinesTest extends HaLeaseTestBase {
     }
 
     @Test
+    @MachineTestStep(from = "witnessed", to = "witnessed")
+    @Order(3)
+    void aNodeGoesOnWithoutAFrozenPeerAndAFrozenQnetdAndTellsQnetdLater() throws IOException {
+        three.output("systemctl kill -s STOP --kill-whom=main corosync-qnetd");
+        two.output("systemctl kill -s STOP --kill-whom=main pve-cluster");
+        one.output("touch /etc/pve/unrecorded");
+        three.output("systemctl kill -s CONT --kill-whom=main corosync-qnetd");
+        // The fsync returns only when qnetd holds the peer back.
+        put(one, "recorded");
+
+        blackoutAndBoot(two);
+        assertWaits(two, "qnetd has recorded");
+        one.bootAgain();
+        two.await("cat /etc/pve/unrecorded /etc/pve/recorded");
+        awaitWitness();
+    }
+
+    @Test
     @MachineTestStep(from = "witnessed")
     @Order(4)
     void aRestoredOrBrokenDiskOfQnetdIsNotTrustedAndStopsNoFailover() throws IOException {
