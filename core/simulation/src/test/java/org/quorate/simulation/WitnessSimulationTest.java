@@ -119,6 +119,20 @@ class WitnessSimulationTest {
                 .isEmpty();
     }
 
+    /** Node 1 goes on while qnetd is down, node 2 then boots alone and syncs, and qnetd loses its disk before node 1 boots. */
+    @Test
+    void aNodeWithAnUnrecordedTermIsNotTheLastOneRunning() throws InterruptedException {
+        assertThat(FailingSeedSearch.ofSeeds(79_601_602, 1, RunKind.WITNESS, 1).failures())
+                .isEmpty();
+    }
+
+    /** corosync exits before pmxcfs has read of the loss of the QDevice's vote. */
+    @Test
+    void theExitOfCorosyncDoesNotHideTheLossOfQuorum() throws InterruptedException {
+        assertThat(FailingSeedSearch.ofSeeds(79_601_316, 1, RunKind.WITNESS, 1).failures())
+                .isEmpty();
+    }
+
     @Test
     void aScriptReadsBack() throws ScenarioSyntaxException {
         for (long seed = 0; seed < 50; seed++) {

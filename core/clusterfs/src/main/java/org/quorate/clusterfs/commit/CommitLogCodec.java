@@ -103,7 +103,8 @@ final class CommitLogCodec {
                     .u64(last.daemon())
                     .constant(last.standing())
                     .u64(last.witness().id())
-                    .u64(last.witness().sharedTerm());
+                    .u64(last.witness().sharedTerm())
+                    .u8(last.witness().isPeerHeldBack() ? 1 : 0);
         }
 
         Writer nodes(Set<Integer> nodes) {
@@ -198,7 +199,9 @@ final class CommitLogCodec {
                         nodes(in),
                         in.getLong(),
                         constant(in, LastTerm.Standing.values()),
-                        in.hasRemaining() ? new LastTerm.Witness(in.getLong(), in.getLong()) : LastTerm.Witness.NONE)
+                        in.hasRemaining()
+                                ? new LastTerm.Witness(in.getLong(), in.getLong(), in.get() != 0)
+                                : LastTerm.Witness.NONE)
                 : LastTerm.NONE;
     }
 

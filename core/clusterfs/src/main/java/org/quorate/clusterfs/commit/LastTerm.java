@@ -55,9 +55,19 @@ public record LastTerm(
      *
      * @param id the ID of the record that both have promised to use; 0 if there is none
      * @param sharedTerm the last term of both whose tree this node has had; 0 if it knows of none
+     * @param isPeerHeldBack whether qnetd has stored since then that this node has gone on alone
      */
-    public record Witness(long id, long sharedTerm) {
+    public record Witness(long id, long sharedTerm, boolean isPeerHeldBack) {
         public static final Witness NONE = new Witness(0, 0);
+
+        /** Creates the state of two nodes that are together. */
+        public Witness(long id, long sharedTerm) {
+            this(id, sharedTerm, false);
+        }
+
+        public Witness withPeerHeldBack(boolean isHeldBack) {
+            return new Witness(id, sharedTerm, isHeldBack);
+        }
     }
 
     /**

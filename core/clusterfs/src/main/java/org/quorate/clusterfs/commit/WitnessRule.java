@@ -19,6 +19,24 @@ public final class WitnessRule {
     }
 
     /**
+     * Returns whether only the agreed record can tell that this node was the last one running. A goes on with B's vote while qnetd is
+     * down, and both lose power. qnetd vouches for B, which writes, and then loses its disk. A must not write when it boots.
+     */
+    public static boolean needsRecord(LastTerm last) {
+        return last.witness().id() != 0
+                && !last.witness().isPeerHeldBack()
+                && last.members().size() == 1
+                && !last.isOpen()
+                && last.standing() != LastTerm.Standing.EXEMPT;
+    }
+
+    /** Returns whether the node must wait although the stale-files rule may let it go on. */
+    public static boolean refuses(LastTerm last, WitnessRecord record) {
+        return isOutdated(last, record)
+                || (needsRecord(last) && record.id() != last.witness().id());
+    }
+
+    /**
      * Returns whether the node may go on even if it has been off.
      *
      * @param version the version that its tree reaches with the pending changes, unsigned

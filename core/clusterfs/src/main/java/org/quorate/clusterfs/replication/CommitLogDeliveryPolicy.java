@@ -681,8 +681,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         if (phase == Phase.WITNESS) {
             store(this::sendHello);
         } else if (phase == Phase.TERM) {
-            if (machine.members().isAlone() && quorum.isQuorate()) {
-                witness.remindOfTerm();
+            if (machine.members().isAlone() && quorum.isQuorate() && witness.remindOfTerm()) {
+                store(() -> lastTerm.record(new TermEvent.PeerHeldBack()));
             }
             fsync.answerDurable();
         }

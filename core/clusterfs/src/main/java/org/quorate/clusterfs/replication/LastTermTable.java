@@ -52,6 +52,7 @@ public final class LastTermTable {
             }
             // If quorum was lost during the exchange, others may have written since, so the tree makes nobody current.
             case TermEvent.Adopted term -> last.isOpen() ? state.with(adopted(last, term)) : state;
+            case TermEvent.PeerHeldBack() -> state.with(last.with(last.witness().withPeerHeldBack(true)));
             // This is stored, so that the node goes on waiting if qnetd loses its record.
             case TermEvent.Outdated(Set<Integer> nodes) ->
                 state.with(last.withMembers(nodes).with(LEFT_VOTE_BEHIND));
@@ -85,7 +86,8 @@ public final class LastTermTable {
      * on without telling qnetd. After an override, what qnetd has recorded must no longer hold this node back.
      */
     private static LastTerm.Witness witnessIn(TermState state, TermEvent.Promised term) {
-        LastTerm.Witness former = state.last().witness();
+        LastTerm.Witness kept = state.last().witness();
+        LastTerm.Witness former = term.members().size() > 1 ? kept.withPeerHeldBack(false) : kept;
         return state.isOverridden()
                 ? LastTerm.Witness.NONE
                 : former.id() == term.witness() ? former : new LastTerm.Witness(0, former.sharedTerm());

@@ -60,7 +60,10 @@ public sealed interface TermEvent {
     /** This member has the tree of the term that it promised. The version is unsigned, and the witness is that of the promise. */
     record Adopted(long version, long witness) implements TermEvent {}
 
-    /** qnetd's record shows that the other of these two nodes has gone on alone. */
+    /** qnetd has stored that the peer misses a term of this node. */
+    record PeerHeldBack() implements TermEvent {}
+
+    /** The other of these two nodes has gone on alone, or may have done so by a record that qnetd has lost. */
     record Outdated(Set<Integer> nodes) implements TermEvent {}
 
     /** A group with another release may write, and has no terms. */

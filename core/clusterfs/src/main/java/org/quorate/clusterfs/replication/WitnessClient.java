@@ -21,7 +21,7 @@ final class WitnessClient {
     enum Verdict {
         /** The hello must wait for an answer. */
         PENDING,
-        /** The peer has gone on alone. */
+        /** The peer has gone on alone, or may have. */
         OUTDATED,
         /** The node may write although the stale-files rule would make it wait. */
         VOUCHED,
@@ -101,8 +101,10 @@ final class WitnessClient {
                 .isEmpty();
         // With the peer's vote, the node must go on even if qnetd is down, and tells it afterwards. It still waits
         // for a moment, because a peer that shuts down leaves the group just before it leaves the ring.
-        boolean mayBypass =
-                passes && quorum.layout().ring().size() > 1 && (!isBound() || ticksInExchange >= BYPASS_TICKS);
+        boolean mayBypass = passes
+                && !WitnessRule.needsRecord(last)
+                && quorum.layout().ring().size() > 1
+                && (!isBound() || ticksInExchange >= BYPASS_TICKS);
         if (!isUsed() || !quorum.layout().hasDevice() || mayBypass) {
             return Verdict.SILENT;
         }
@@ -115,7 +117,7 @@ final class WitnessClient {
             // The QDevice has died or lost qnetd, but its vote still counts. The peer would never hear of this term.
             return passes && isBound() ? Verdict.PENDING : Verdict.SILENT;
         }
-        if (WitnessRule.isOutdated(last, known)) {
+        if (WitnessRule.refuses(last, known)) {
             return Verdict.OUTDATED;
         }
         boolean isVouched = WitnessRule.vouchesFor(last, version, known);
@@ -180,9 +182,12 @@ final class WitnessClient {
         return !isBound() || tell(node != machine.self().nodeId());
     }
 
-    /** Tells the witness of the term of a member that is alone, if it has not heard of that, or has forgotten it. */
-    void remindOfTerm() {
-        boolean _ = tell(true);
+    /**
+     * Tells the witness of the term of a member that is alone, if it has not heard of that, or has forgotten it. Returns whether it has
+     * stored the term.
+     */
+    boolean remindOfTerm() {
+        return tell(true);
     }
 
     /** An outdated node must not hold back its peer, which has the newer files. */

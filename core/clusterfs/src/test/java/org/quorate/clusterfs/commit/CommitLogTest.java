@@ -288,7 +288,7 @@ class CommitLogTest {
                         Set.of(3),
                         4,
                         LastTerm.Standing.CURRENT,
-                        new LastTerm.Witness(6, 8)),
+                        new LastTerm.Witness(6, 8, true)),
                 6);
         assertThat(CommitHello.decode(hello.encode()).orThrow().encode()).isEqualTo(hello.encode());
         byte[] file = storage.read();

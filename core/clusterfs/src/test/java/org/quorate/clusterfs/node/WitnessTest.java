@@ -242,6 +242,56 @@ class WitnessTest extends SteppedGroupTestBase {
         assertWaits(a, "qnetd has recorded");
     }
 
+    /** qnetd has never heard of B's term, so it vouches for A. */
+    private void bothWriteAloneAndThenLosePower() throws StoreException {
+        goesOnUnrecorded(b);
+        blackout();
+        witness.isReachable = true;
+        formWithDevice(a);
+        assertWrites(a, "vouched");
+        blackout();
+    }
+
+    /** The peer's pmxcfs is frozen, and its corosync votes. */
+    private void goesOnUnrecorded(Member member) throws StoreException {
+        witness.isReachable = false;
+        group.decide(group.formUndecided(member), true, new Count(3, 2, 1, true), List.of(1, 2), member);
+        write(member, "unrecorded");
+        group.pass(2);
+        assertThat(results).containsExactly(Result.OK);
+    }
+
+    @Test
+    void aNodeWithAnUnrecordedTermWaitsIfTheRecordIsLost() throws Exception {
+        bothWriteAloneAndThenLosePower();
+        witness.loseDisk();
+
+        formWithDevice(b);
+        assertWaits(b, "qnetd has no record");
+    }
+
+    @Test
+    void aNodeWithAnUnrecordedTermDoesNotBypassQnetdAgainAfterABoot() throws Exception {
+        bothWriteAloneAndThenLosePower();
+        witness.isReachable = false;
+
+        group.decide(group.formUndecided(b), true, new Count(3, 2, 1, true), List.of(1, 2), b);
+        results.clear();
+        write(b, "refused");
+        group.pass(11);
+        assertThat(results).isEmpty();
+    }
+
+    @Test
+    void aNodeWithAnUnrecordedTermBootsAloneWhileTheRecordIsKept() throws Exception {
+        goesOnUnrecorded(b);
+        blackout();
+        witness.isReachable = true;
+
+        formWithDevice(b);
+        assertWrites(b, "last");
+    }
+
     @Test
     void anFsyncWithoutALateDiskHoldsThatNodeBackOnlyAfterABoot() throws Exception {
         b.hangDisk();

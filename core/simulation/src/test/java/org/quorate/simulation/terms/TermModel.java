@@ -198,7 +198,7 @@ final class TermModel {
             addStepsInTerm(group);
             return;
         }
-        if (isQuorate && world.witness().judges(group) && addStepsWithWitness(ring, group)) {
+        if (isQuorate && world.witness().judges(group) && addStepsWithWitness(group)) {
             return;
         }
         if (isQuorate && awaited(world, group) == 0) {
@@ -214,6 +214,11 @@ final class TermModel {
     }
 
     private void addStepsInTerm(int group) {
+        if (world.witness().hasUnnotedClaim(group)) {
+            repair(
+                    "%s notes that qnetd has stored its term",
+                    group, next -> next.witness().noteClaim(group));
+        }
         if (!world.witness().exists() || group != cluster.all) {
             return;
         }
@@ -231,10 +236,9 @@ final class TermModel {
     }
 
     /** Adds the ways in which a node that is alone can begin a term or be refused, and returns whether there is one. */
-    private boolean addStepsWithWitness(int ring, int group) {
+    private boolean addStepsWithWitness(int group) {
         WitnessModel witness = world.witness();
-        boolean hasPeersVote = ring == cluster.all;
-        if (witness.passesAlone(group) && (hasPeersVote || !witness.isBound(group))) {
+        if (witness.passesAlone(group) && (witness.mayBypass(group) || !witness.isBound(group))) {
             fault(
                     "%s begins a term, and does not reach qnetd",
                     group, next -> {
@@ -242,7 +246,7 @@ final class TermModel {
                         next.beginTerm(group, group, true, group);
                     });
         }
-        if (witness.isOutdated(group)) {
+        if (witness.refuses(group)) {
             repair("qnetd refuses %s", group, next -> next.witness().refuse(group));
             return witness.passesAlone(group);
         }

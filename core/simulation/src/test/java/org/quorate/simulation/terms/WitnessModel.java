@@ -40,8 +40,27 @@ record WitnessModel(World world) {
         return judges(group) && WitnessRule.vouchesFor(announcement(group), world.version(group), recordFor(group));
     }
 
-    boolean isOutdated(int group) {
-        return WitnessRule.isOutdated(announcement(group), recordFor(group));
+    boolean refuses(int group) {
+        return WitnessRule.refuses(announcement(group), recordFor(group));
+    }
+
+    /** Returns whether the node may go on with its peer's vote while qnetd is out of reach. */
+    boolean mayBypass(int group) {
+        return world.first(group).ring == world.cluster.all && !WitnessRule.needsRecord(announcement(group));
+    }
+
+    /** Returns whether a node that is alone in its term has yet to note that the witness has stored that term. */
+    boolean hasUnnotedClaim(int group) {
+        Machine machine = world.first(group);
+        return judges(group)
+                && !world.isWitnessFailing
+                && peerOf(group).missedOnDisk == machine.knows.number
+                && !machine.knows.last().witness().isPeerHeldBack();
+    }
+
+    void noteClaim(int group) {
+        Machine machine = world.first(group);
+        machine.knows = machine.knows.after(new TermEvent.PeerHeldBack());
     }
 
     /** Returns whether the node waits for an answer, and does not go on if qnetd is out of reach. */
@@ -60,6 +79,9 @@ record WitnessModel(World world) {
 
     void refuse(int group) {
         Machine machine = world.first(group);
+        // Without the record, the node cannot know that it was the last one, unless it has noted that qnetd held its
+        // peer back.
+        machine.wasLastRunning &= !WitnessRule.needsRecord(announcement(group));
         machine.knows = machine.knows.after(new TermEvent.Outdated(Cluster.set(world.cluster.all)));
     }
 
@@ -133,7 +155,10 @@ record WitnessModel(World world) {
             if (machine.isQuorate && world.cluster.isHalf(machine.ring)) {
                 world.noteCastingVote(machine);
             }
-            change(machine, witness -> new LastTerm.Witness(witness.id() == 0 ? 0 : ID + 1, witness.sharedTerm()));
+            change(
+                    machine,
+                    witness -> new LastTerm.Witness(
+                            witness.id() == 0 ? 0 : ID + 1, witness.sharedTerm(), witness.isPeerHeldBack()));
         }
     }
 

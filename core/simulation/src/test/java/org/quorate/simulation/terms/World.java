@@ -501,7 +501,10 @@ final class World {
 
     private static Knowledge renumbered(Knowledge knows, IntUnaryOperator next) {
         return knows.renumbered(next.applyAsInt(knows.number))
-                .with(new LastTerm.Witness(knows.last().witness().id(), next.applyAsInt(knows.sharedTerm())));
+                .with(new LastTerm.Witness(
+                        knows.last().witness().id(),
+                        next.applyAsInt(knows.sharedTerm()),
+                        knows.last().witness().isPeerHeldBack()));
     }
 
     private int highestNumber() {
