@@ -127,9 +127,10 @@ class WitnessSimulationTest {
     }
 
     /** corosync exits before pmxcfs has read of the loss of the QDevice's vote. */
-    @Test
-    void theExitOfCorosyncDoesNotHideTheLossOfQuorum() throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(79_601_316, 1, RunKind.WITNESS, 1).failures())
+    @ParameterizedTest
+    @ValueSource(longs = {79_601_316, 79_700_755})
+    void theExitOfCorosyncDoesNotHideTheLossOfQuorum(long seed) throws InterruptedException {
+        assertThat(FailingSeedSearch.ofSeeds(seed, 1, RunKind.WITNESS, 1).failures())
                 .isEmpty();
     }
 

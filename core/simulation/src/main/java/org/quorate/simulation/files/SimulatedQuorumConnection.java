@@ -59,6 +59,7 @@ final class SimulatedQuorumConnection {
     private RingId countedRing = RingId.NONE;
     private JoinCounts heardJoins = JoinCounts.NONE;
     private JoinCounts engineJoins = JoinCounts.NONE;
+    private ClusterInformation lastInformation = new ClusterInformation("", 0, List.of());
 
     /**
      * Creates a connection that is not open yet.
@@ -259,6 +260,9 @@ final class SimulatedQuorumConnection {
 
     /** Returns the cluster as the engine's cmap describes it. */
     private ClusterInformation information() {
+        if (!hasEngine()) {
+            return lastInformation;
+        }
         List<ClusterInformation.Node> nodes =
                 VotingConfig.ofValues(node.node().cmap().withPrefix(VotingConfig.NODE_PREFIX)).nodesWithId().stream()
                         .map(each -> new ClusterInformation.Node(
@@ -266,6 +270,7 @@ final class SimulatedQuorumConnection {
                                 each.id(),
                                 each.cappedVotes()))
                         .toList();
-        return new ClusterInformation("simulated", 1, nodes);
+        lastInformation = new ClusterInformation("simulated", 1, nodes);
+        return lastInformation;
     }
 }
