@@ -262,6 +262,17 @@ class WitnessTest extends SteppedGroupTestBase {
     }
 
     @Test
+    void aNodeNotesAStoredTermBeforeItsNextTick() throws Exception {
+        formWithDevice(b);
+        assertWrites(b, "recorded");
+        b.restart();
+        witness.loseDisk();
+
+        formWithDevice(b);
+        assertWrites(b, "last");
+    }
+
+    @Test
     void aNodeWithAnUnrecordedTermWaitsIfTheRecordIsLost() throws Exception {
         bothWriteAloneAndThenLosePower();
         witness.loseDisk();

@@ -403,6 +403,10 @@ final class World {
                 machine.isUnbroken &= machine.knows.last().standing() == Standing.CURRENT;
             }
         }
+        // The process notes a stored term in the same step in which it opens that term.
+        if (adopting == group && first(group).isQuorate && witness().hasUnnotedClaim(group)) {
+            witness().noteClaim(group);
+        }
         isAfterBlackout = false;
         noteMissed(group);
     }
