@@ -99,6 +99,10 @@ final class FailingSeedSearch {
         return new FailingSeedSearch(first, count, runKind).search(threads);
     }
 
+    static void assertSeedPasses(long seed, RunKind runKind) throws InterruptedException {
+        assertThat(ofSeeds(seed, 1, runKind, 1).failures()).isEmpty();
+    }
+
     /** Asserts that this many of the {@link RandomTestSeeds} pass, and prints which they were. */
     static void assertNewSeedsPass(int count, RunKind runKind) throws InterruptedException {
         long[] seeds = RandomTestSeeds.of(count).toArray();

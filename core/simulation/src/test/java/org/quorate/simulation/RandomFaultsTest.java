@@ -59,24 +59,20 @@ class RandomFaultsTest {
     /** Lost probes made a link's MTU invalid just as the network was repaired, and node 2 stayed out for 30 s more. */
     @Test
     void aLinkIsBackSoonAfterItsProbesWereLost() throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(1_165_000_000_706L, 1, RunKind.SHORT, 1)
-                        .failures())
-                .isEmpty();
+        FailingSeedSearch.assertSeedPasses(1_165_000_000_706L, RunKind.SHORT);
     }
 
     /** Node 2 restarted, and its link to node 1 came up before it had sent any ping to node 3, which then dropped its messages as duplicates. */
     @Test
     void aRestartIsNoticedAlthoughAnotherLinkComesUpFirst() throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(8718, 1, RunKind.DEVICE, 1).failures())
-                .isEmpty();
+        FailingSeedSearch.assertSeedPasses(8718, RunKind.DEVICE);
     }
 
     /** In two of these runs a restarted node does not count the QDevice yet; in the other a node waits for a commit token after the hold time. */
     @Test
     void runsAtTheEdgeOfTheSplitBrainBoundsPass() throws InterruptedException {
         for (long seed : new long[] {3665, 5258, 5572}) {
-            assertThat(FailingSeedSearch.ofSeeds(seed, 1, RunKind.DEVICE, 1).failures())
-                    .isEmpty();
+            FailingSeedSearch.assertSeedPasses(seed, RunKind.DEVICE);
         }
     }
 
@@ -85,9 +81,7 @@ class RandomFaultsTest {
      */
     @Test
     void theWinnerIsNotBlamedForANodeThatWaitsForItsDevice() throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(47_627_414_949_683L, 1, RunKind.DEVICE, 1)
-                        .failures())
-                .isEmpty();
+        FailingSeedSearch.assertSeedPasses(47_627_414_949_683L, RunKind.DEVICE);
     }
 
     @Test

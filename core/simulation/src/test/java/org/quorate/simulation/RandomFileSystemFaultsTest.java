@@ -36,8 +36,7 @@ class RandomFileSystemFaultsTest {
     @ParameterizedTest
     @ValueSource(longs = {35262490261467L, 35262490263299L, 35262490263699L, 9000035, 9000543, 12001385, 300992797})
     void promisesHoldInRareOrders(long seed) throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(seed, 1, RunKind.FILES, 1).failures())
-                .isEmpty();
+        FailingSeedSearch.assertSeedPasses(seed, RunKind.FILES);
     }
 
     /** A client joins, dies and joins again with the same pid during one gather, so its successor receives all three events. */

@@ -54,8 +54,6 @@ final class RandomHaFaultsTest {
     /** A running node was removed from the nodelist by hand, and its fence device switched it off without the usual delay. */
     @Test
     void aNodeThatIsRemovedByHandGetsTheFenceDelay() throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(79_200_042, 1, RunKind.DIFFERENTIAL, 1)
-                        .failures())
-                .isEmpty();
+        FailingSeedSearch.assertSeedPasses(79_200_042, RunKind.DIFFERENTIAL);
     }
 }

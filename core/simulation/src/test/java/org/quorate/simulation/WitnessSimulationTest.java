@@ -100,38 +100,33 @@ class WitnessSimulationTest {
     /** Node 2 leaves the group just before the ring, and node 1 loses qnetd in between. */
     @Test
     void aNodeDoesNotGoOnUnrecordedWithTheVoteOfAPeerThatShutsDown() throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(79_000_160, 1, RunKind.WITNESS, 1).failures())
-                .isEmpty();
+        FailingSeedSearch.assertSeedPasses(79_000_160, RunKind.WITNESS);
     }
 
     /** Node 2 is evicted, and qnetd restarts unnoticed. Node 1 must still write within 3 s. */
     @ParameterizedTest
     @ValueSource(longs = {79_502_650, 79_504_305})
     void theWaitForALostQnetdIsShorterAfterAnEviction(long seed) throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(seed, 1, RunKind.WITNESS, 1).failures())
-                .isEmpty();
+        FailingSeedSearch.assertSeedPasses(seed, RunKind.WITNESS);
     }
 
     /** Node 1 is back in the ring before the slow second qnetd has answered node 2. */
     @Test
     void aNodeWhosePeerReturnsBeforeItsTermMayWaitForQnetd() throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(79_501_208, 1, RunKind.WITNESS, 1).failures())
-                .isEmpty();
+        FailingSeedSearch.assertSeedPasses(79_501_208, RunKind.WITNESS);
     }
 
     /** Node 1 goes on while qnetd is down, node 2 then boots alone and syncs, and qnetd loses its disk before node 1 boots. */
     @Test
     void aNodeWithAnUnrecordedTermIsNotTheLastOneRunning() throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(79_601_602, 1, RunKind.WITNESS, 1).failures())
-                .isEmpty();
+        FailingSeedSearch.assertSeedPasses(79_601_602, RunKind.WITNESS);
     }
 
     /** corosync exits before pmxcfs has read of the loss of the QDevice's vote. */
     @ParameterizedTest
     @ValueSource(longs = {79_601_316, 79_700_755})
     void theExitOfCorosyncDoesNotHideTheLossOfQuorum(long seed) throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(seed, 1, RunKind.WITNESS, 1).failures())
-                .isEmpty();
+        FailingSeedSearch.assertSeedPasses(seed, RunKind.WITNESS);
     }
 
     @Test
@@ -145,21 +140,18 @@ class WitnessSimulationTest {
     /** corosync is paused between the loss of the QDevice's vote and the moment at which pmxcfs reads of it. */
     @Test
     void aPausedCorosyncDoesNotHideTheLossOfQuorum() throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(79_003_047, 1, RunKind.WITNESS, 1).failures())
-                .isEmpty();
+        FailingSeedSearch.assertSeedPasses(79_003_047, RunKind.WITNESS);
     }
 
     /** A paused node resumes after its peer has written and qnetd has lost its disk, and commits a change from before the pause. */
     @Test
     void aPendingChangeHasTheCauseOfTheGroupThatCommitsIt() throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(79_004_048, 1, RunKind.WITNESS, 1).failures())
-                .isEmpty();
+        FailingSeedSearch.assertSeedPasses(79_004_048, RunKind.WITNESS);
     }
 
     /** Node 1 is paused while it installs the ring without node 2, and resumes after qnetd has given the vote away. */
     @Test
     void aRingThatIsInstalledAfterAPauseDoesNotCountAnExpiredVote() throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(79_005_809, 1, RunKind.WITNESS, 1).failures())
-                .isEmpty();
+        FailingSeedSearch.assertSeedPasses(79_005_809, RunKind.WITNESS);
     }
 }
