@@ -13,7 +13,11 @@ import org.quorate.knet.packet.DataPacket;
 final class KnetFragmentTracker {
     private static final int SEQ_MASK = 0xFFFF;
 
-    /** An incomplete message is abandoned once its sender has advanced by more than this many sequence numbers. */
+    /**
+     * An incomplete message is abandoned once a fragment of another message finds that the sender has advanced by more
+     * than this many sequence numbers. That is never earlier than knet abandons it. Otherwise, a replay would complete
+     * a message whose headers were zeroed.
+     */
     private static final int MAX_SEQUENCE_LAG = 32;
 
     private final TotemPayloadScanner ring;
@@ -38,9 +42,10 @@ final class KnetFragmentTracker {
 
     void add(DataPacket data, byte[] packet, RedactedRanges redactedRanges) {
         Sender sender = senders.computeIfAbsent(data.node(), node -> new Sender());
+        long foundByPrevious = sender.foundByLatest;
         sender.see(data.seq());
         Message message = sender.messages.get(data.seq());
-        if (message == null || !message.takes(data, packet, sender.seen)) {
+        if (message == null || !message.takes(data, packet, foundByPrevious)) {
             if (message != null) {
                 message.giveUp();
             }
@@ -60,8 +65,11 @@ final class KnetFragmentTracker {
         private int newest;
         /** The total advance of the sequence numbers, including wraparounds. */
         long seen;
+        /** The value of {@link #seen} before the latest fragment. */
+        long foundByLatest;
 
         void see(int seq) {
+            foundByLatest = seen;
             int ahead = (seq - newest) & SEQ_MASK;
             if (ahead <= SEQ_MASK / 2) {
                 newest = seq;

@@ -168,9 +168,34 @@ final class ApplicationPayloadLocatorTest {
         assertZerosFrom(3, second, DataPacket.HEADER_BYTES);
     }
 
+    /** A fragment that overtakes by far does not make knet abandon the message whose fragment comes next. */
+    @Test
+    void aMessageThatKnetStillCompletesKeepsItsHeaders() {
+        byte[] whole = packet(1, 0, 0, message(CPG_WHOLE, CPG_HEADER + 300));
+        byte[] first = fragment(whole, 1, MCAST_AT, 300);
+        show(first, fragment(whole, 49, 1, MCAST_AT, 300), fragment(whole, 2, 300, whole.length));
+        assertZerosFrom(0, first, PACKET_AT + 10 + GROUP_HEADER + CPG_HEADER);
+    }
+
+    @Test
+    void aMessageThatKnetHasAbandonedIsNotCompletedByALaterOneWithItsNumber() {
+        byte[] whole = packet(1, 0, 0, message(CPG_WHOLE, CPG_HEADER + 300));
+        byte[] first = fragment(whole, 1, MCAST_AT, 300);
+        show(
+                first,
+                fragment(whole, 49, 1, MCAST_AT, 300),
+                fragment(whole, 50, 1, MCAST_AT, 300),
+                fragment(whole, 2, 300, whole.length));
+        assertZerosFrom(0, first, DataPacket.HEADER_BYTES);
+    }
+
     private static byte[] fragment(byte[] whole, int number, int begin, int end) {
+        return fragment(whole, 9, number, begin, end);
+    }
+
+    private static byte[] fragment(byte[] whole, int seq, int number, int begin, int end) {
         byte[] fragment = new byte[DataPacket.HEADER_BYTES + end - begin];
-        DataPacket.encode(fragment, 0, SENDER, 9, 0, true, 2, number, 0);
+        DataPacket.encode(fragment, 0, SENDER, seq, 0, true, 2, number, 0);
         System.arraycopy(whole, begin, fragment, DataPacket.HEADER_BYTES, end - begin);
         return fragment;
     }
