@@ -23,9 +23,7 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
         assertThat(Files.size(MachinePool.debianPackage())).isLessThan(80_000_000);
         three.output("printf '127.0.0.1 localhost\\n127.0.1.1 pvhp3\\n' >/etc/hosts");
         MachinePool.inParallel(room.all(), MachinePool::install);
-        assertThat(refused(three, "pvecm create lab"))
-                .contains("In line 2 of /etc/hosts replace 127.0.1.1 with this machine's address, such as 10.77.0.3");
-        three.output("sed -i s/127.0.1.1/10.77.0.3/ /etc/hosts; systemctl enable --now pve-cluster");
+        followTheAdviceForALoopbackName();
 
         one.output(
                 "! command -v java && grep -q pmxcfs.aot /proc/$(pidof pmxcfs)/maps && zgrep -q invite /usr/share/man/man8/pvecm.8.gz");
@@ -45,6 +43,20 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
                                         + "fish -c 'complete -C \"quorate fs bac\"'; zsh -c 'compadd() { echo $2; }; words=(pvecm address x); CURRENT=3; autoload _pvecm; _pvecm'"))
                 .isEqualTo("--invite\nbackup\nadd\n");
         assertThat(refused(one, "setpriv --reuid nobody pvecm status")).isEqualTo("please run as root\n");
+    }
+
+    /** systemd keeps restarting pmxcfs meanwhile. The advice must also work while such an attempt is still failing. */
+    private void followTheAdviceForALoopbackName() {
+        String advice = refused(three, "pvecm create lab");
+        assertThat(advice)
+                .contains("In line 2 of /etc/hosts replace 127.0.1.1 with this machine's address, such as 10.77.0.3");
+        String start = advice.replaceFirst("(?s).*Start it: ([^\n]*).*", "$1");
+        String dropIns = "/run/systemd/system/pve-cluster.service.d";
+        three.output("mkdir " + dropIns + " && printf '[Service]\\nExecStopPost=sleep 3\\n' >" + dropIns
+                + "/slow.conf && systemctl daemon-reload");
+        three.await("systemctl show --value -p SubState pve-cluster | grep -x stop-post");
+        three.output("sed -i s/127.0.1.1/10.77.0.3/ /etc/hosts; " + start);
+        three.output("rm -r " + dropIns + " && systemctl daemon-reload");
     }
 
     @Test

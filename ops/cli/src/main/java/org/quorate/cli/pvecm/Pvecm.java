@@ -155,12 +155,13 @@ public final class Pvecm {
     private void requireMount() throws IOException {
         if (!managedHost.etcPve().isMounted()) {
             String name = managedHost.name();
+            // systemd may be retrying already. A plain start would join an attempt that began before the repair.
             terminal.advise((managedHost.addressOf(name).isPresent()
                             ? ""
                             : "pmxcfs needs the name '" + name
                                     + "' to resolve to an address that other machines can reach.\n"
                                     + managedHost.hostsAdvice(name) + '\n')
-                    + "Start it: systemctl enable --now pve-cluster");
+                    + "Start it: systemctl enable pve-cluster && systemctl restart pve-cluster");
             managedHost.etcPve().requireMount();
         }
     }
