@@ -193,6 +193,13 @@ abstract class BootedMachinesTestBase extends InteropTest {
         return "printf '%s\\nyes\\n' '" + password + "' | ";
     }
 
+    /** Adds settings to a service. {@code systemctl revert} removes them. */
+    static void addDropIn(BootedMachine machine, String unit, String name, String lines) {
+        String directory = "/etc/systemd/system/" + unit + ".service.d";
+        machine.output("mkdir -p %1$s && echo '[Service]\n%3$s' >%1$s/%2$s.conf && systemctl daemon-reload"
+                .formatted(directory, name, lines));
+    }
+
     /** Runs a command line that must fail, and returns all its output. */
     static String refused(BootedMachine machine, String line) {
         ExternalCommand.Outcome outcome = machine.run(line);

@@ -41,12 +41,6 @@ abstract class HaLeaseControlPlaneTestBase extends HaLeaseTestBase {
         assertOneCluster(one, two, three);
     }
 
-    private static void addDropIn(BootedMachine machine, String unit, String name, String lines) {
-        String directory = "/etc/systemd/system/" + unit + ".service.d";
-        machine.output("mkdir -p %1$s && echo '[Service]\n%3$s' >%1$s/%2$s.conf && systemctl daemon-reload"
-                .formatted(directory, name, lines));
-    }
-
     /** Keeps the daemons down, and brings them back. No machine may be reset, and no service may be interrupted. */
     void assertServicesRunOn(List<Fault> faults) {
         List<String> before = instances();

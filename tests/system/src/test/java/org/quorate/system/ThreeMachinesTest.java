@@ -51,12 +51,10 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
         assertThat(advice)
                 .contains("In line 2 of /etc/hosts replace 127.0.1.1 with this machine's address, such as 10.77.0.3");
         String start = advice.replaceFirst("(?s).*Start it: ([^\n]*).*", "$1");
-        String dropIns = "/run/systemd/system/pve-cluster.service.d";
-        three.output("mkdir " + dropIns + " && printf '[Service]\\nExecStopPost=sleep 3\\n' >" + dropIns
-                + "/slow.conf && systemctl daemon-reload");
+        addDropIn(three, "pve-cluster", "slow", "ExecStopPost=sleep 3");
         three.await("systemctl show --value -p SubState pve-cluster | grep -x stop-post");
         three.output("sed -i s/127.0.1.1/10.77.0.3/ /etc/hosts; " + start);
-        three.output("rm -r " + dropIns + " && systemctl daemon-reload");
+        three.output("systemctl revert pve-cluster");
     }
 
     @Test
