@@ -19,6 +19,7 @@ enum BenchMeasurement {
     CABLE(BenchSuite.FAILURES),
     SILENCE(BenchSuite.FAILURES),
     OVERWRITE(BenchSuite.FILES),
+    UPDATE(BenchSuite.FILES),
     NEW(BenchSuite.FILES),
     REPLACED(BenchSuite.FILES),
     WRITERS(BenchSuite.FILES),

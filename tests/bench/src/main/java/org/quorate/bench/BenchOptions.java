@@ -53,7 +53,7 @@ record BenchOptions(
               (none of them)    the speed of a healthy ring; rows start, idle, round-trip, throughput, memory
               --failures        link cuts, packet loss, and stopped, killed or unplugged nodes; rows cut, stop, kill, loss, cable, silence
               --files           the cluster file system; rows new, replaced, writers, read (these four: small), pieces,
-                                overwrite, fresh, lock, guests, large, many
+                                overwrite, update, fresh, lock, guests, large, many
               --idle            the CPU time and memory of idle daemons in their first and third minute
               --node            the CPU time and memory of all services on idle Debian machines, without and with HA; needs --package
               --client-limit    the highest rate of the libcpg client itself, compared with the rate in a ring

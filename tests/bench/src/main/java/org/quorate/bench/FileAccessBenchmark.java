@@ -83,7 +83,7 @@ final class FileAccessBenchmark {
         }
     }
 
-    private static void replace(Path file, byte[] content) throws IOException {
+    static void replace(Path file, byte[] content) throws IOException {
         Path beside = file.resolveSibling(file.getFileName() + ".tmp");
         Files.move(Files.write(beside, content), file, StandardCopyOption.ATOMIC_MOVE);
     }

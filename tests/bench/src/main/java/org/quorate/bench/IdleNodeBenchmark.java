@@ -11,7 +11,7 @@ import org.quorate.system.Deadline;
 import org.quorate.system.InstalledCluster;
 
 /**
- * Measures all services of idle machines that have a package installed, and {@code pvecm status} on them. The clusters of all packages run
+ * Measures all services of idle machines that have a package installed, and two queries on them. The clusters of all packages run
  * side by side, so that they have the same age and share each disturbance.
  */
 final class IdleNodeBenchmark {
@@ -23,6 +23,7 @@ final class IdleNodeBenchmark {
 
     private static final Duration WARM_UP_LIMIT = Duration.ofMinutes(5);
     private static final double TICKS_A_SECOND = 100;
+    private static final List<String> QUERIES = List.of("pvecm status", "corosync-quorumtool -s");
     private static final int STATUS_RUNS = 5;
 
     /**
@@ -75,10 +76,14 @@ final class IdleNodeBenchmark {
             all.forEach(each -> each.measureIdle(each.rounds.get(index).announced()));
         });
         IntStream.range(0, options.rounds())
-                .forEach(index -> all.forEach(each -> each.measureStatus(each.rounds.get(index))));
+                .forEach(index -> all.forEach(
+                        each -> QUERIES.forEach(query -> each.measureQuery(each.rounds.get(index), query))));
         all.forEach(IdleNodeBenchmark::startHa);
-        Deadline.in(window).elapse();
-        all.forEach(each -> each.measureWithHa(each.rounds.getFirst()));
+        Deadline.in(SETTLING).elapse();
+        IntStream.range(0, options.rounds()).forEach(index -> {
+            Deadline.in(window).elapse();
+            all.forEach(each -> each.measureWithHa(each.rounds.get(index)));
+        });
     }
 
     /** Makes the services forget the joins, as a reboot would. */
@@ -125,13 +130,13 @@ final class IdleNodeBenchmark {
         round.put("node, CPU %", cpu);
     }
 
-    private void measureStatus(BenchRound round) {
+    private void measureQuery(BenchRound round, String query) {
         String seconds = cluster.output(
                 1,
-                "TIMEFORMAT=%R; for _ in $(seq " + STATUS_RUNS
-                        + "); do time pvecm status >/dev/null || exit; done 2>&1");
+                "TIMEFORMAT=%R; for _ in $(seq " + STATUS_RUNS + "); do time " + query
+                        + " >/dev/null || exit; done 2>&1");
         round.put(
-                "pvecm status, ms",
+                query + ", ms",
                 1000
                         * BenchResultTable.median(
                                 seconds.lines().map(Double::valueOf).toList()));

@@ -18,15 +18,17 @@ import org.quorate.system.Cluster;
 import org.quorate.system.PmxcfsNode;
 
 /**
- * Overwrites small files in turn and then reads them, and counts what a write costs the whole cluster. A large cluster takes much longer
- * to start than to measure, so each kind keeps one cluster for all its rounds.
+ * Overwrites small files in turn and then reads them, and counts what a write costs the whole cluster. It also updates them as Proxmox
+ * does. A large cluster takes much longer to start than to measure, so each kind keeps one cluster for all its rounds.
  */
 final class OverwriteBenchmark implements AutoCloseable {
+    static final List<BenchMeasurement> ROWS = List.of(BenchMeasurement.OVERWRITE, BenchMeasurement.UPDATE);
     static final String RATE = "overwrite of 100 B /s";
     static final String P99 = "overwrite of 100 B p99, ms";
     static final String MESSAGES = "  ordered messages a write";
     static final String CPU = "  CPU time a write, ms";
 
+    private static final String LOCKS = "priv/lock";
     private static final int FILES = 200;
     private static final int BYTES = 100;
     private static final int READS = 5;
@@ -44,7 +46,7 @@ final class OverwriteBenchmark implements AutoCloseable {
 
     static void measure(List<BenchRound> rounds) {
         rounds.stream()
-                .filter(round -> round.wants(BenchMeasurement.OVERWRITE))
+                .filter(round -> ROWS.stream().anyMatch(round::wants))
                 .collect(Collectors.groupingBy(BenchRound::crypto, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .forEach(OverwriteBenchmark::alternate);
@@ -84,7 +86,11 @@ final class OverwriteBenchmark implements AutoCloseable {
         for (Path path : paths) {
             Files.createFile(path);
         }
+        Files.createDirectories(files.getFirst().path(LOCKS));
         for (int i = 0; i < WARM_UP_ROUNDS; i++) {
+            if (round.wants(BenchMeasurement.UPDATE)) {
+                List<Long> _ = update(round);
+            }
             int written = overwrite(round).size();
             // The first query makes each daemon load and compile code, which must not fall into a measured round.
             ClusterCounters _ = ClusterCounters.read(cluster, files);
@@ -93,6 +99,22 @@ final class OverwriteBenchmark implements AutoCloseable {
     }
 
     private void measureRound(BenchRound round) throws IOException {
+        if (round.wants(BenchMeasurement.OVERWRITE)) {
+            measureOverwrites(round);
+        }
+        if (round.wants(BenchMeasurement.UPDATE)) {
+            List<Long> nanos = update(round);
+            verifyLastWrite();
+            round.put("locked update of 100 B /s", rate(nanos));
+            round.put("locked update of 100 B p99, ms", nanos.get(nanos.size() * 99 / 100) / 1e6);
+        }
+    }
+
+    private static double rate(List<Long> nanos) {
+        return nanos.size() * 1e9 / nanos.stream().mapToLong(Long::longValue).sum();
+    }
+
+    private void measureOverwrites(BenchRound round) throws IOException {
         ClusterCounters before = ClusterCounters.read(cluster, files);
         List<Long> nanos = overwrite(round);
         int count = nanos.size();
@@ -100,7 +122,7 @@ final class OverwriteBenchmark implements AutoCloseable {
         double readRate = readRate(count);
         verifyLastWrite();
 
-        round.put(RATE, count * 1e9 / nanos.stream().mapToLong(Long::longValue).sum());
+        round.put(RATE, rate(nanos));
         round.put("overwrite of 100 B p50, ms", nanos.get(count / 2) / 1e6);
         round.put(P99, nanos.get(count * 99 / 100) / 1e6);
         round.put(MESSAGES, cost.messages());
@@ -118,6 +140,17 @@ final class OverwriteBenchmark implements AutoCloseable {
     private List<Long> overwrite(BenchRound round) {
         return Stopwatch.repeat(round.options().floodMillis(), _ -> {
             Files.write(path(writes), content(writes));
+            writes++;
+        });
+    }
+
+    /** Takes a lock, replaces a file by a rename, and releases the lock. Returns the duration of each update in ns, in ascending order. */
+    private List<Long> update(BenchRound round) {
+        Path lock = files.getFirst().path(LOCKS + "/update");
+        return Stopwatch.repeat(round.options().floodMillis(), _ -> {
+            Files.createDirectory(lock);
+            FileAccessBenchmark.replace(path(writes), content(writes));
+            Files.delete(lock);
             writes++;
         });
     }

@@ -24,7 +24,7 @@ final class PmxcfsBenchmark {
     static void measure(List<BenchRound> rounds) {
         OverwriteBenchmark.measure(rounds);
         for (BenchRound round : rounds) {
-            if (!round.options().rows().equals(List.of(BenchMeasurement.OVERWRITE))) {
+            if (!OverwriteBenchmark.ROWS.containsAll(round.options().rows())) {
                 measureInNewRing(round.announced());
             }
         }
