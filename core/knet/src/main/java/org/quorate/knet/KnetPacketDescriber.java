@@ -32,11 +32,13 @@ public final class KnetPacketDescriber {
 
     private static String data(byte[] packet, int offset, int length) {
         DataPacket data = new DataPacket();
-        if (!data.decode(packet, offset, length)) {
-            return "broken data packet";
-        }
-        if (data.fragment() > 1) {
+        boolean isValid = data.decode(packet, offset, length);
+        // A recording of a flood has only the header of such a fragment.
+        if (DataPacket.isLaterFragment(packet, offset, length)) {
             return "fragment " + data.fragment() + " of " + data.fragments();
+        }
+        if (!isValid) {
+            return "broken data packet";
         }
         String name = "compressed message";
         if (data.compress() == 0) {

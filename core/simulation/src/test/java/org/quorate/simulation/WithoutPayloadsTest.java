@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +27,8 @@ import org.quorate.engine.recording.Recording;
 import org.quorate.engine.recording.RecordingRedactor;
 import org.quorate.engine.recording.Replay;
 import org.quorate.engine.recording.ReplayWatcher;
+import org.quorate.knet.KnetPacketDescriber;
+import org.quorate.knet.packet.DataPacket;
 import org.quorate.simulation.scenario.RandomFaultRunner;
 
 /** A recording without payloads contains nothing that clients have sent, and it replays to identical outputs. */
@@ -67,9 +71,30 @@ final class WithoutPayloadsTest {
         // Every run is checked, but not every run has a message in flight when its ring breaks.
         for (long seed = 14; seed < 22 && !ways.containsAll(wanted); seed++) {
             System.out.println("busy ring with compression " + compression + ", seed " + seed);
-            ways.addAll(check(busyRing(compression, seed), "compression " + compression + ", seed " + seed));
+            ways.addAll(check(busyRing(compression, seed, PLENTY), "compression " + compression + ", seed " + seed));
         }
         assertThat(ways).containsAll(wanted);
+    }
+
+    @Test
+    void aFloodThatHasDisplacedTheStartKeepsOnlyTheHeadersOfLaterFragments()
+            throws IOException, DamagedRecordingException {
+        SimulatedCluster cluster = busyRing("none", 14, 2 << 20);
+        Recording recording = cluster.node(2).recordings().getLast();
+        List<String> cut = new ArrayList<>();
+        recording.visit(input -> {
+            if (input.input() instanceof NodeInput.Datagram it && it.content().length == DataPacket.HEADER_BYTES) {
+                cut.add(KnetPacketDescriber.of(it.content(), 0, it.content().length));
+            }
+            return true;
+        });
+
+        assertThat(recording.hasStart()).isFalse();
+        assertThat(cut).isNotEmpty().allMatch(text -> text.matches("fragment ([2-9]|\\d\\d+) of \\d+ from [13]"));
+        copy(recording, "a flood").visit(input -> {
+            assertThat(isTold(input)).as("input %d", input.number()).isFalse();
+            return true;
+        });
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -80,9 +105,9 @@ final class WithoutPayloadsTest {
     }
 
     /** Runs two partitions, a crash, loss, duplicates and reordering, while messages of all sizes are sent. */
-    private static SimulatedCluster busyRing(String compression, long seed) {
+    private static SimulatedCluster busyRing(String compression, long seed, long recorderBytes) {
         SimulatedClusterBuilder plan =
-                SimulatedClusterBuilder.ofNodes(3).links(2).totem("token: 1000").recording(PLENTY);
+                SimulatedClusterBuilder.ofNodes(3).links(2).totem("token: 1000").recording(recorderBytes);
         if (!compression.equals("none")) {
             plan = plan.totem("knet_compression_model: " + compression).totem("knet_compression_level: 3");
         } else {

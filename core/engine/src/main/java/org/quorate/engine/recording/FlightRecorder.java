@@ -13,6 +13,7 @@ import org.quorate.engine.NodeDependencies;
 import org.quorate.engine.NodeInput;
 import org.quorate.engine.PersistentNodeState;
 import org.quorate.knet.crypto.PacketProtection;
+import org.quorate.knet.packet.DataPacket;
 
 /**
  * Keeps a node's inputs in a bounded amount of memory. They show what the node did, and can be replayed as long as they
@@ -105,6 +106,10 @@ public final class FlightRecorder implements InputRecorder {
         kind = newKind;
         digest.beginInput();
         record = ring.begin(nanos);
+        if (ring.hasDiscarded()) {
+            // Only a replay compares the checksums, and it needs the start. A flood gets here in its first second.
+            digest.stop();
+        }
         record.u8(newKind);
         return record;
     }
@@ -113,7 +118,7 @@ public final class FlightRecorder implements InputRecorder {
     public void datagram(long nanos, int atLink, IpAddress from, int fromPort, byte[] buffer, int at, int bytes) {
         ByteSink out = begin(InputCodec.DATAGRAM, nanos);
         if (!protects) {
-            InputCodec.datagram(out, atLink, from, fromPort, bytes, buffer, at, bytes);
+            InputCodec.datagram(out, atLink, from, fromPort, bytes, buffer, at, keptBytes(buffer, at, bytes));
             return;
         }
         waiting = true;
@@ -128,8 +133,17 @@ public final class FlightRecorder implements InputRecorder {
     private void content(byte[] content, int at, int bytes) {
         if (waiting && source != null) {
             waiting = false;
-            InputCodec.datagram(record, link, source, port, length, content, at, bytes);
+            InputCodec.datagram(record, link, source, port, length, content, at, keptBytes(content, at, bytes));
         }
+    }
+
+    /**
+     * Without the start, inputs can only be shown, and a later fragment is shown by its header. Copying the rest would slow a flood of
+     * large messages by a fifth, and fill the memory in a fraction of a second.
+     */
+    private int keptBytes(byte[] packet, int at, int bytes) {
+        boolean isCut = ring.hasDiscarded() && ring.isBusy() && DataPacket.isLaterFragment(packet, at, bytes);
+        return isCut ? DataPacket.HEADER_BYTES : bytes;
     }
 
     @Override

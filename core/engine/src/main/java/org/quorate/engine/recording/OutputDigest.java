@@ -51,6 +51,8 @@ final class OutputDigest {
     /** Arrays that hold encrypted bytes since this input began. */
     private final List<byte[]> sealed = new ArrayList<>();
 
+    private boolean isStopped;
+
     OutputDigest() {
         this(null);
     }
@@ -68,6 +70,11 @@ final class OutputDigest {
     /** Of everything so far. */
     int value() {
         return (int) sum.getValue();
+    }
+
+    /** Leaves the checksum as it is from now on. */
+    void stop() {
+        isStopped = true;
     }
 
     void beginInput() {
@@ -104,7 +111,7 @@ final class OutputDigest {
     }
 
     private void packet(byte[] bytes, int offset, int length, int first) {
-        sum.update(bytes, offset, length);
+        update(bytes, offset, length);
         if (shape != null) {
             shape.packet(bytes, offset, first);
         }
@@ -112,7 +119,7 @@ final class OutputDigest {
 
     /** If the replay does not compress again, the digest covers the uncompressed data. */
     void compressing(byte[] message, int offset, int length) {
-        sum.update(message, offset, length);
+        update(message, offset, length);
     }
 
     // ---- the rest
@@ -181,7 +188,7 @@ final class OutputDigest {
 
     void cpgMessage(long client, int senderNodeId, int pid, byte[] buffer, int offset, int length) {
         add(MESSAGE, client, senderNodeId, pid, length);
-        sum.update(buffer, offset, length);
+        update(buffer, offset, length);
     }
 
     void cpgConfiguration(long client, CpgConfiguration configuration) {
@@ -215,7 +222,7 @@ final class OutputDigest {
     void clientOutput(byte[] head, int headLength, byte[] body, int bodyOffset, int bodyLength) {
         add(CLIENT, headLength, bodyLength, 0, 0);
         whole(head, headLength);
-        sum.update(body, bodyOffset, bodyLength);
+        update(body, bodyOffset, bodyLength);
     }
 
     private void text(String text) {
@@ -225,13 +232,22 @@ final class OutputDigest {
     }
 
     private void whole(byte[] bytes, int length) {
-        sum.update(bytes, 0, length);
+        update(bytes, 0, length);
         if (shape != null) {
             shape.bytes(bytes, 0, length);
         }
     }
 
+    private void update(byte[] bytes, int offset, int length) {
+        if (!isStopped) {
+            sum.update(bytes, offset, length);
+        }
+    }
+
     private void add(int kind, long a, long b, long c, long d) {
+        if (isStopped) {
+            return;
+        }
         Endian.LITTLE.putLong(numbers, 0, kind);
         Endian.LITTLE.putLong(numbers, 8, a);
         Endian.LITTLE.putLong(numbers, 16, b);

@@ -17,6 +17,9 @@ final class RecordingRingBuffer {
     private static final int SEGMENT_BYTES = 64 * 1024;
     private static final int SPARES = 4;
 
+    /** A segment is full when it has less room than this. A datagram fits, so the array need not be copied into a larger one. */
+    private static final int LEAST_ROOM_BYTES = 2048;
+
     /** A segment that fills in less than this time is not compressed, so at most 128 KiB/s are compressed. */
     private static final long QUIET_NANOS = 500_000_000;
 
@@ -24,6 +27,7 @@ final class RecordingRingBuffer {
     private final ArrayDeque<RecordingSegment> closed = new ArrayDeque<>();
     private final ArrayDeque<byte[]> spares = new ArrayDeque<>();
     private long closedBytes;
+    private boolean hasDiscarded;
     /** Segments that start before this input are shared with a snapshot, so their arrays must not be reused. */
     private long sharedBefore;
 
@@ -57,7 +61,7 @@ final class RecordingRingBuffer {
      * written.
      */
     ByteSink begin(long nanos) {
-        if (open.size() >= SEGMENT_BYTES) {
+        if (open.size() > SEGMENT_BYTES - LEAST_ROOM_BYTES) {
             close();
         }
         if (inputs == 0) {
@@ -83,6 +87,7 @@ final class RecordingRingBuffer {
         while (closedBytes + SEGMENT_BYTES > capacity && !closed.isEmpty()) {
             RecordingSegment oldest = closed.remove();
             closedBytes -= memory(oldest);
+            hasDiscarded = true;
             boolean reusable = !oldest.deflated() && oldest.firstInput() >= sharedBefore;
             if (reusable && spares.size() < SPARES) {
                 spares.add(oldest.bytes());
@@ -102,6 +107,16 @@ final class RecordingRingBuffer {
 
     private RecordingSegment openSegment(byte[] bytes) {
         return new RecordingSegment(firstInput, inputs, firstNanos, lastNanos, open.size(), false, bytes, open.size());
+    }
+
+    /** Returns whether a segment has been discarded to make space. */
+    boolean hasDiscarded() {
+        return hasDiscarded;
+    }
+
+    /** Returns whether the last segment filled too fast to be compressed. */
+    boolean isBusy() {
+        return !closed.isEmpty() && !closed.getLast().deflated();
     }
 
     /** Returns the number of inputs that were ever started. */
