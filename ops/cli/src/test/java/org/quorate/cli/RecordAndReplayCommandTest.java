@@ -196,7 +196,10 @@ final class RecordAndReplayCommandTest {
     void aPlaceThatCannotBeWrittenToIsNamed() throws IOException {
         String nowhere = directory.resolve("none").resolve("b.rec").toString();
         assertThat(Main.execute("record", "--socket", socket(), nowhere)).isEqualTo(ExitCode.ERROR);
-        assertThat(console.err()).startsWith("quorate: the recording stays in " + daemon.stateDirectory());
+        assertThat(console.err())
+                .startsWith("quorate: the recording stays in " + daemon.stateDirectory())
+                .contains(": No such file or directory")
+                .doesNotContain("Exception");
         for (Path left : inStateDirectory(daemon)) {
             Files.delete(left);
         }

@@ -14,6 +14,7 @@ import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.engine.recording.DamagedRecordingException;
 import org.quorate.engine.recording.Recording;
+import org.quorate.management.OperationException;
 import org.quorate.tools.output.RecordingLogPrinter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -90,7 +91,8 @@ public final class RecordCommand implements Callable<Integer> {
         } catch (FileAlreadyExistsException e) {
             throw new CommandFailure(to + " exists; the recording is in " + from);
         } catch (IOException e) {
-            throw new CommandFailure("the recording stays in " + from + ", because it cannot be moved: " + e);
+            throw new CommandFailure("the recording stays in " + from + ", because it cannot be moved: "
+                    + OperationException.of(e).text());
         }
     }
 }

@@ -16,6 +16,7 @@ import org.quorate.daemon.DaemonReplay;
 import org.quorate.engine.recording.DamagedRecordingException;
 import org.quorate.engine.recording.Recording;
 import org.quorate.engine.recording.RecordingRedactor;
+import org.quorate.management.OperationException;
 
 /** Copies a recording to a new file with its message payloads removed. */
 final class RedactedRecordingWriter {
@@ -52,7 +53,8 @@ final class RedactedRecordingWriter {
             throw new CommandFailure(to + " exists; choose another name");
         } catch (IOException e) {
             remove(to);
-            throw new CommandFailure(to + " cannot be written: " + e);
+            throw new CommandFailure(
+                    to + " cannot be written: " + OperationException.of(e).text());
         }
     }
 

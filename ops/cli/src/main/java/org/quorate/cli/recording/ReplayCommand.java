@@ -17,6 +17,7 @@ import org.quorate.engine.recording.DamagedRecordingException;
 import org.quorate.engine.recording.Recording;
 import org.quorate.engine.recording.Replay;
 import org.quorate.engine.recording.ReplayWatcher;
+import org.quorate.management.OperationException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -69,7 +70,8 @@ public final class ReplayCommand implements Callable<Integer> {
         } catch (NoSuchFileException e) {
             throw new CommandFailure(file + " does not exist");
         } catch (IOException e) {
-            throw new CommandFailure(file + " cannot be read: " + e);
+            throw new CommandFailure(
+                    file + " cannot be read: " + OperationException.of(e).text());
         }
     }
 
