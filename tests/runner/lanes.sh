@@ -110,13 +110,15 @@ run_lanes() {
         use_package '' || failed_steps+=(package)
     fi
     if [ ${#failed_steps[@]} -eq 0 ]; then
-        start rings lane rings -10 2 '&!machines' '^tests/system$'
+        start rings lane rings -10 2 '&!machines&!scripts' '^tests/system$'
         # One pool of machines can keep two CPUs busy. Beside other work of high priority, its daemons miss their timeouts.
         if [ "$(nproc)" -le 2 ]; then
             finish_step rings
             pools=1
         fi
         start machines lane machines -10 "$pools" '&machines' '^tests/system$'
+        # The machines often wait, and by now the other lanes leave that time unused.
+        start scripts lane scripts 0 1 '&scripts' '^tests/system$'
     fi
     finish_steps
 }

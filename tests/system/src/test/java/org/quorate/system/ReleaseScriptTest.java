@@ -5,10 +5,12 @@ import static org.quorate.system.RequiredPrograms.requireProgram;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code ./release} in a project whose shards a, b and c have passed. The module of b depends on that of a. */
+@Tag("scripts")
 class ReleaseScriptTest {
     private final ScriptedProject project;
 

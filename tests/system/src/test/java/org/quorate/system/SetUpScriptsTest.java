@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which packages {@code ./quorate up} and {@code ./check} install, and when. */
+@Tag("scripts")
 class SetUpScriptsTest {
     private final ScriptedProject project;
 

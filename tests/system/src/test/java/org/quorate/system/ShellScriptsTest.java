@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs shellcheck on every file of the repository whose name ends in {@code .sh} or whose shebang names a shell. */
+@Tag("scripts")
 class ShellScriptsTest {
     private static final Path SOURCES = Path.of("../..").toAbsolutePath().normalize();
     private static final Set<String> NOT_SOURCES = Set.of(".git", "target", "dist");

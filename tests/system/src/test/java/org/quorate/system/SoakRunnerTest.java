@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how {@code ./check --soak} chooses shards and keeps their results, with the shards a, b and c. The module of b depends on that of a. */
+@Tag("scripts")
 class SoakRunnerTest {
     private final ScriptedProject project;
 
