@@ -115,6 +115,10 @@ public final class QuorateNode extends ClusterNode {
         awaitEnd();
     }
 
+    Path controlSocket() {
+        return controlSocket;
+    }
+
     /** Opens a client that uses the CPG stream of the control socket. */
     @Override
     public CpgClient openCpg(String traceName) {

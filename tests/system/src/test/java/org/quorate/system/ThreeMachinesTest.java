@@ -157,6 +157,8 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
         assertThat(one.output("cat /etc/pve/nodes/pvhp3/lxc/200.conf")).isEqualTo("name: mail\n");
         assertThat(refused(three, invited + " --force")).contains("the join token has expired or has been used");
         assertInTheManual(one.output("pvecm status"));
+        // No JVM starts with this option.
+        one.await("JAVA_TOOL_OPTIONS=-Xnone corosync-quorumtool -s | grep -x 'Nodes: *3'");
         two.output("ssh -o BatchMode=yes 10.77.0.3 ssh -o BatchMode=yes 10.77.1.2 true");
     }
 

@@ -54,6 +54,7 @@ final class ControlRequestHandler {
         return switch (operation) {
             case "info" -> Answer.ok(StatusJson.toJson(backend.info()));
             case "quorum-status" -> ask(node -> Answer.ok(StatusJson.toJson(node.quorumStatus())));
+            case "quorum-report" -> quorumReport(StatusJson.text(request, "date"));
             case "link-status" -> ask(node -> Answer.ok(StatusJson.toJson(node.linkStatus())));
             case "node-status" -> nodeStatus(StatusJson.nodeId(request, "node_id"));
             case "cmap-get" -> cmapGet(map(request), StatusJson.text(request, "key"));
@@ -89,6 +90,26 @@ final class ControlRequestHandler {
             case "block-peers" -> blockPeers(request);
             default -> new Answer(StatusCode.NOT_SUPPORTED, "unknown operation " + operation, null);
         };
+    }
+
+    /** Formats the status for a tool that has no JVM. Only the tool may look up names, because a name service can hang. */
+    private Answer quorumReport(String date) throws InterruptedException {
+        CompletableFuture<QuorumStatus> queried = new CompletableFuture<>();
+        Answer failure = ask(node -> {
+            queried.complete(node.quorumStatus());
+            return Answer.of(StatusCode.OK);
+        });
+        if (failure.status() != StatusCode.OK) {
+            return failure;
+        }
+        QuorumStatus status = queried.resultNow();
+        if (status.votes() == null || status.members().stream().anyMatch(member -> member.name() == null)) {
+            return new Answer(
+                    StatusCode.NOT_SUPPORTED, "the report needs votequorum, and a name for each member", null);
+        }
+        String text =
+                new QuorumtoolFormatter(QuorumtoolFormatter.Style.DEFAULT, address -> address).status(status, date);
+        return Answer.ok(JSON.objectNode().put("quorate", status.quorate()).put("text", text));
     }
 
     private Answer nodeStatus(int nodeId) throws InterruptedException {

@@ -2,7 +2,6 @@ package org.quorate.daemon.control;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -30,8 +29,6 @@ final class ControlSession implements Runnable {
 
     /** The maximum backlog of a cpg member, which is about half a second of a busy group's traffic. */
     static final int MAX_PENDING_CPG_BYTES = 1 << 25;
-
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private final SocketChannel channel;
     private final ControlBackend backend;
@@ -130,7 +127,7 @@ final class ControlSession implements Runnable {
     private boolean handle(String line, LineAndFrameReader input) throws IOException, InterruptedException {
         JsonNode id = null;
         try {
-            if (!(MAPPER.readTree(line) instanceof ObjectNode request)) {
+            if (!(JsonLine.parse(line) instanceof ObjectNode request)) {
                 throw new IllegalArgumentException("a request must be a JSON object");
             }
             id = request.get("id");
@@ -177,7 +174,7 @@ final class ControlSession implements Runnable {
     }
 
     private static byte[] line(ObjectNode json) {
-        return (json + "\n").getBytes(StandardCharsets.UTF_8);
+        return JsonLine.of(json).getBytes(StandardCharsets.UTF_8);
     }
 
     private void event(ObjectNode event) {

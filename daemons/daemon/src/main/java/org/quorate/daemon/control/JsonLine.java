@@ -10,10 +10,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 
 /**
  * Converts between JSON trees and text without an {@code ObjectMapper}, which takes longer to set up than a tool takes
- * to run.
+ * to run, and whose classes would take megabytes in the daemon.
  */
 final class JsonLine {
     private static final JsonFactory STREAMS = new JsonFactory();
@@ -21,12 +22,14 @@ final class JsonLine {
 
     private JsonLine() {}
 
-    static String of(JsonNode tree) throws IOException {
+    static String of(JsonNode tree) {
         StringWriter text = new StringWriter();
         try (JsonParser tokens = tree.traverse();
                 JsonGenerator out = STREAMS.createGenerator(text)) {
             tokens.nextToken();
             out.copyCurrentStructure(tokens);
+        } catch (IOException impossibleInMemory) {
+            throw new UncheckedIOException(impossibleInMemory);
         }
         return text.append('\n').toString();
     }

@@ -10,8 +10,8 @@ import org.quorate.base.StatusCode;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.QuorumStatus;
+import org.quorate.daemon.control.QuorumtoolFormatter;
 import org.quorate.tools.output.JsonOutput;
-import org.quorate.tools.output.QuorumtoolFormatter;
 
 /** Implements corosync-quorumtool (spec 50 §15), and adds {@code --json}. */
 public final class QuorumTool {

@@ -6,7 +6,7 @@ import java.time.ZonedDateTime;
 import java.util.function.Supplier;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
-import org.quorate.tools.output.QuorumtoolFormatter;
+import org.quorate.daemon.control.QuorumtoolFormatter;
 
 /**
  * The environment of a tool, which replaces direct access to the process.

@@ -1,4 +1,4 @@
-package org.quorate.tools.output;
+package org.quorate.daemon.control;
 
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.quorate.base.IpAddress;
-import org.quorate.daemon.control.QuorumStatus;
 import org.quorate.services.report.QuorumtoolReport;
 
 /** Formats a quorum status as corosync-quorumtool does (spec 50 §15). */
@@ -49,10 +48,14 @@ public final class QuorumtoolFormatter {
 
     /** Returns the output of {@code -s}, which requires votequorum. */
     public String status(QuorumStatus status, ZonedDateTime now) {
+        return status(status, ctime(now));
+    }
+
+    String status(QuorumStatus status, String date) {
         if (status.votes() == null) {
             throw new IllegalArgumentException("no votes without a quorum provider");
         }
-        return report(status, ctime(now)).text();
+        return report(status, date).text();
     }
 
     /** Returns the output of {@code -l}: an empty line and the table. */
