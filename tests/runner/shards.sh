@@ -79,16 +79,30 @@ with_dependencies() {
         END { visit(start) }' "${modules[@]/%//pom.xml}"
 }
 
-# Passes those lines through that end with the path of a file on which the result of the shard $1 depends. Of the tests'
-# classes, those are the ones that it uses, and those that set up the shared disks.
+# Reads the sources of a shard of the system tests, and succeeds if they start no other programs than the daemon, pmxcfs, and those of
+# the QDevice. The shard is then told so, and fails if it starts any other (JavaCommand).
+runs_only_daemons() {
+    ! grep -F /src/test/ | xargs grep -qE 'BootedMachine|MachinePool|JavaCommand\.(quorate|LAUNCHER)|\bfs\(|"\.\./\.\."'
+}
+
+# Passes those lines through that end with the path of a file on which the result of the shard $1 depends. Of the tests' classes, those are
+# the ones that it uses, and those that set up the shared disks. The test resources of another module count only if the shard names them.
 inputs_of() {
-    local module=${shard_module[$1]} used
+    local module=${shard_module[$1]} sources used unused='^$' named
+    sources=$(with_used_sources <<<"${shard_sources[$1]}")
     used="JDK|pom.xml|.mvn|$(with_dependencies "$module")"
-    [ "$module" != tests/system ] || used+='|api|packaging|quorate|docs/java/examples'
-    sources=$(with_used_sources <<<"${shard_sources[$1]}") awk -v used="^($used)(/|\$)" -v module="$module/" '
+    if [ "$module" = tests/system ]; then
+        used+='|api|packaging|quorate|docs/java/examples'
+        # The programs of the QDevice start through the top package of the command line.
+        ! runs_only_daemons <<<"$sources" || unused='^(daemons/ha-daemons|ops/(agent|diagnosis|management)|ops/cli/.*/org/quorate/cli/[a-z]+)/'
+    fi
+    named=$(xargs grep -ohE '[a-z-]+/src/test/' "$module/pom.xml" <<<"$sources" | sed 's|^|/|' | paste -s -d '|')
+    sources=$sources awk -v used="^($used)(/|\$)" -v unused="$unused" -v module="$module/" -v tests="^$module/${named:+|$named}" '
         BEGIN { for (i = split(ENVIRON["sources"], list); i > 0; i--) sources[list[i]] }
         { path = $0; sub(/^[0-9a-f]+  /, "", path) }
-        path in sources || (path ~ used && (path !~ /\/src\/test\/java\// || (index(path, module) == 1 && path ~ /SetUp\.java$/)))'
+        path in sources { print; next }
+        path !~ used || path ~ unused { next }
+        path ~ /\/src\/test\/java\// ? index(path, module) == 1 && path ~ /SetUp\.java$/ : path !~ /\/src\/test\// || path ~ tests'
 }
 
 # Prints the files of the working tree that pass the test $1, whether they are committed or not, each with a NUL at its end.

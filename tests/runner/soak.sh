@@ -92,6 +92,13 @@ start_shard() {
         begin_interval
     fi
     read -ra options <<<"${shard_options[$name]}"
+    if [ "${shard_module[$name]}" != tests/system ]; then
+        # These tests compute for minutes, so the optimizing compiler pays in every module.
+        # shellcheck disable=SC2016 # Maven expands this
+        options+=('-Dsurefire.compiler=${surefire.optimizing}')
+    elif with_used_sources <<<"${shard_sources[$name]}" | runs_only_daemons; then
+        options+=(-Dinterop.onlyDaemons=true)
+    fi
     set_test_command "$name" "${shard_module[$name]}" "${shard_patterns[$name]}" soak
     rm -f "$logs/soak/$name.log"
     say "$name: started with the seed $seed"

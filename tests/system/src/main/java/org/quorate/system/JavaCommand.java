@@ -56,10 +56,13 @@ final class JavaCommand {
 
     /** Runs {@code quorate} with any command but {@code daemon}, {@code pmxcfs}, {@code pvecm} and {@code api}. */
     static List<String> quorate(String... arguments) {
+        String command = arguments.length == 0 ? "" : arguments[0];
+        if (!command.matches("(qdevice|qnetd).*")) {
+            requireAllPrograms("'quorate " + command + "'");
+        }
         if (LAUNCHER.isPresent()) {
             return launched(List.of(), arguments);
         }
-        String command = arguments.length == 0 ? "" : arguments[0];
         List<String> options = switch (command) {
             case "qdevice", "qnetd" -> List.of(argumentFile(command));
             // This is the lowest heap limit that the launcher sets.
@@ -67,6 +70,14 @@ final class JavaCommand {
             default -> List.of(argumentFile("cli"));
         };
         return of(options, "org.quorate.cli.Main", arguments);
+    }
+
+    /** Fails in a shard of the soak whose pass would stay current when the code of that program changes. */
+    static void requireAllPrograms(String program) {
+        if (Boolean.getBoolean("interop.onlyDaemons")) {
+            throw new IllegalStateException("this test uses " + program
+                    + ", but runs_only_daemons in tests/runner/shards.sh does not recognize that");
+        }
     }
 
     static List<String> pmxcfs(String... arguments) {

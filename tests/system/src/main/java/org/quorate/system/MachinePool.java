@@ -103,6 +103,7 @@ final class MachinePool implements AutoCloseable {
      * another package.
      */
     static synchronized Path debianPackage() {
+        JavaCommand.requireAllPrograms("the package");
         if (built == null) {
             String named = System.getProperty("interop.package");
             built = Path.of(

@@ -145,6 +145,30 @@ class SoakRunnerTest {
     }
 
     @Test
+    void theTestResourcesOfAnotherModuleCountOnlyIfAShardNamesThem() {
+        project.output("mkdir core/a/src/test/resources; ./check --soak; touch core/a/src/test/resources/one");
+        assertThat(started(project.output("./check --soak"))).containsExactly("a");
+
+        project.output(
+                "echo ../a/src/test/resources >>core/b/src/test/java/BTest.java; ./check --soak; touch core/a/src/test/resources/two");
+        assertThat(started(project.output("./check --soak"))).containsExactlyInAnyOrder("a", "b");
+    }
+
+    @Test
+    void theDoctorMakesNoShardStaleThatRunsOnlyDaemons() {
+        String inputs = "cd \"$SOURCES\"; for part in selection shards; do . tests/runner/$part.sh; done; read_shards;"
+                + " git ls-files | inputs_of %s | cut -d / -f 1,2 | sort -u";
+
+        assertThat(project.output(inputs.formatted("files-faults-five")).lines())
+                .contains("core/totem", "daemons/pmxcfs", "daemons/qdevice-daemons", "packaging/launcher")
+                .doesNotContain("ops/diagnosis", "ops/agent", "daemons/ha-daemons");
+        for (String shard : List.of("files-commands", "local-cluster", "joins", "gfs2")) {
+            assertThat(project.output(inputs.formatted(shard)).lines())
+                    .contains("ops/diagnosis", "ops/agent", "daemons/ha-daemons");
+        }
+    }
+
+    @Test
     void aSupportClassMakesOnlyTheShardsStaleThatUseItDirectlyOrNot() {
         project.output(
                 "cd core/c/src/test/java; echo Direct >>CTest.java; echo Indirect >Direct.java; touch Indirect.java");
