@@ -1,10 +1,19 @@
 package org.quorate.system;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.system.NodeImplementation.QUORATE;
 
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the script that answers {@code corosync-quorumtool -s} without a JVM. The original tool says what it must print. */
 class QuorumReportScriptTest extends InteropTest {
@@ -24,10 +33,26 @@ class QuorumReportScriptTest extends InteropTest {
             node.pause();
             assertThat(report(node)).isEqualTo(new ExternalCommand.Outcome(1, "", ""));
             node.resume();
-            node.run("corosync-cmapctl", "-s", "nodelist.node.0.name", "str", "quoted\"name");
-            assertThat(report(node)).isEqualTo(new ExternalCommand.Outcome(1, "", ""));
             node.kill();
             assertThat(report(node)).isEqualTo(new ExternalCommand.Outcome(1, "", ""));
+        }
+    }
+
+    @Test
+    void aNameThatNeedsAnEscapeIsLeftToTheRealTool(@TempDir Path directory) throws IOException {
+        Path socket = directory.resolve("socket");
+        try (ServerSocketChannel daemon =
+                ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket))) {
+            for (String name : List.of("a\\\"b", "a\\\\nb", "a\\tb")) {
+                CompletableFuture<ExternalCommand.Outcome> outcome = CompletableFuture.supplyAsync(() ->
+                        ExternalCommand.of("perl", SCRIPT, socket.toString()).run());
+                try (SocketChannel client = daemon.accept()) {
+                    client.write(
+                            UTF_8.encode("{\"id\":null,\"status\":\"CS_OK\",\"result\":{\"quorate\":true,\"text\":\""
+                                    + name + "\\n\"}}\n"));
+                    assertThat(outcome.join()).as(name).isEqualTo(new ExternalCommand.Outcome(1, "", ""));
+                }
+            }
         }
     }
 

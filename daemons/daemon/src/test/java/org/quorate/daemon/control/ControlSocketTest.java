@@ -3,7 +3,11 @@ package org.quorate.daemon.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,6 +81,26 @@ final class ControlSocketTest {
         assertThat(client.linkStatus()).isEqualTo(node.linkStatus());
         assertThat(client.nodeStatus(-2)).isEqualTo(node.linkStatus().nodes().get(1));
         assertThat(refusal(() -> client.nodeStatus(9))).isEqualTo(StatusCode.NOT_EXIST);
+    }
+
+    @Test
+    void theDaemonFormatsNoReportThatNeedsANameLookup() throws IOException {
+        assertThat(answerTo("{\"op\":\"quorum-report\",\"date\":\"today\"}"))
+                .contains("CS_ERR_NOT_SUPPORTED", "a name for each member");
+    }
+
+    @Test
+    void aLineThatIsNoRequestGetsAnError() throws IOException {
+        for (String line : List.of("{\"op\":", "{\"op\":[1,", "nonsense", "[]", "[".repeat(5000))) {
+            assertThat(answerTo(line)).startsWith("{\"id\":null,\"status\":\"CS_ERR_INVALID_PARAM\",\"message\":");
+        }
+    }
+
+    private String answerTo(String line) throws IOException {
+        try (SocketChannel raw = SocketChannel.open(UnixDomainSocketAddress.of(socket()))) {
+            raw.write(StandardCharsets.UTF_8.encode(line + '\n'));
+            return new BufferedReader(Channels.newReader(raw, StandardCharsets.UTF_8)).readLine();
+        }
     }
 
     @Test
