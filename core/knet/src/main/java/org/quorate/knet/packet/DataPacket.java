@@ -60,13 +60,13 @@ public final class DataPacket {
         packet[offset + CHANNEL_OFFSET] = (byte) channel;
     }
 
-    /** Returns whether any bytes begin with the header of a fragment other than a message's first. */
+    /** Returns whether the bytes begin with the header of a fragment other than a message's first. */
     public static boolean isLaterFragment(byte[] packet, int offset, int length) {
         return length >= HEADER_BYTES
                 && PacketHeader.version(packet, offset) == PacketHeader.VERSION
                 && PacketHeader.type(packet, offset) == PacketHeader.DATA
-                && Endian.getU8(packet, offset + FRAGMENTS_OFFSET) > 1
-                && Endian.getU8(packet, offset + FRAGMENT_OFFSET) > 1;
+                && Endian.getU8(packet, offset + FRAGMENT_OFFSET) > 1
+                && Endian.getU8(packet, offset + FRAGMENT_OFFSET) <= Endian.getU8(packet, offset + FRAGMENTS_OFFSET);
     }
 
     /**
