@@ -320,6 +320,8 @@ abstract class DoctorDrillTestBase extends BootedMachinesTestBase {
             browser.click("#log-in");
             browser.await("#login[open]", "Log in");
             browser.press(BootedMachine.PASSWORD + "\uE007");
+            // The dialog covers the page until the login succeeds, which takes longer while pmxcfs hangs.
+            browser.await("#logout", "Log out");
             browser.await("#findings-section", "Findings");
             browser.click("#findings-section > summary");
             browser.await("[data-code='" + drill.finding() + "']", "");
