@@ -110,6 +110,12 @@ class WitnessSimulationTest {
         FailingSeedSearch.assertSeedPasses(seed, RunKind.WITNESS);
     }
 
+    /** Node 1 has booted, node 2 is evicted, and the second qnetd restarts unnoticed with an empty disk. */
+    @Test
+    void aBootedNodeMayWaitForALostQnetdAfterAnEviction() throws InterruptedException {
+        FailingSeedSearch.assertSeedPasses(54_433_420, RunKind.WITNESS);
+    }
+
     /** Node 1 is back in the ring before the slow second qnetd has answered node 2. */
     @Test
     void aNodeWhosePeerReturnsBeforeItsTermMayWaitForQnetd() throws InterruptedException {

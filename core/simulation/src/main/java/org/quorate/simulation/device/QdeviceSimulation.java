@@ -251,6 +251,11 @@ public final class QdeviceSimulation implements SimulationObserver {
                                 process.simulatedEventLoop.isAlive() && !process.simulatedEventLoop.isPaused);
     }
 
+    /** Returns when a qnetd was last started, in nanoseconds of virtual time. */
+    public long lastServerStartNanos() {
+        return servers.stream().mapToLong(server -> server.startedNanos).max().orElse(0);
+    }
+
     /** Returns how often the disk of a qnetd has failed, hung or been replaced. */
     public int diskFaults() {
         return servers.stream().mapToInt(server -> server.diskFaults).sum();

@@ -42,6 +42,8 @@ public final class SimulatedQnetd {
     private String records = "";
     private int starts;
 
+    long startedNanos;
+
     /** How often the disk has had a fault, and how often qnetd has ended with something that the disk had failed to store. */
     int diskFaults;
 
@@ -54,6 +56,7 @@ public final class SimulatedQnetd {
     }
 
     private void start() {
+        startedNanos = cluster.nowNanos();
         simulatedEventLoop = new SimulatedEventLoop(cluster, () -> cluster.nowNanos() + clockAheadNanos, () -> false);
         server = new QnetdServer(QnetdSettings.of(TlsMode.SUPPORTED), simulatedEventLoop.timers, (_, _) -> {});
         simulatedEventLoop.onEnd.add(() -> forgottenWrites += hasFailedToStore ? 1 : 0);

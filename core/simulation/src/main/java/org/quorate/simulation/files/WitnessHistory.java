@@ -47,10 +47,18 @@ final class WitnessHistory {
             lastUnsoundNanos = all.nowNanos();
         }
         List<SimulatedFileSystem> machines = all.machines();
-        if (machines.size() == 2
-                && !devices.areWitnessesSound()
-                && machines.stream().anyMatch(WitnessHistory::awaitsWitness)) {
-            all.disturbed();
+        for (SimulatedFileSystem machine : machines) {
+            SimulatedPmxcfsProcess process = machine.process();
+            if (machines.size() != 2 || process == null || !awaitsWitness(process)) {
+                continue;
+            }
+            if (!devices.areWitnessesSound()) {
+                all.disturbed();
+            } else if (!process.isCurrent()) {
+                // A has booted and evicted B, and a qnetd has restarted unnoticed. Unlike a node that is current, A
+                // cannot go on without its answer: the mutant terms-witness-any-record does, and loses a change.
+                all.progress().disturbedUntil(devices.lastServerStartNanos());
+            }
         }
         if (machines.size() != 2 || machines.stream().anyMatch(SimulatedFileSystem::neverWaits)) {
             diskFaultsWhenAgreed = -1;
@@ -71,9 +79,8 @@ final class WitnessHistory {
         }
     }
 
-    private static boolean awaitsWitness(SimulatedFileSystem machine) {
-        SimulatedPmxcfsProcess process = machine.process();
-        return process != null && process.members().size() == 1 && process.mode() == SyncMode.START_SYNC;
+    private static boolean awaitsWitness(SimulatedPmxcfsProcess process) {
+        return process.members().size() == 1 && process.mode() == SyncMode.START_SYNC;
     }
 
     private boolean isInMixedGroup(SimulatedFileSystem machine) {
