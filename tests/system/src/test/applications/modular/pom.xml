@@ -12,7 +12,7 @@
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>quorate-embedded</artifactId>
-      <version>1.1.0-SNAPSHOT</version>
+      <version>1.1.0</version>
     </dependency>
   </dependencies>
   <build>
