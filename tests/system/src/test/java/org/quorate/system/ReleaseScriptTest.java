@@ -5,6 +5,7 @@ import static org.quorate.system.RequiredPrograms.requireProgram;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,36 +13,84 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests {@code ./release} in a project whose shards a, b and c have passed. The module of b depends on that of a. */
 @Tag("scripts")
 class ReleaseScriptTest {
+    private static final String RELEASE = "./release --key test@example.org";
+
     private final ScriptedProject project;
 
     ReleaseScriptTest(@TempDir Path directory) throws IOException {
         requireProgram("jq");
+        requireProgram("gpg");
         project = new ScriptedProject(directory);
         project.output("\"$SOURCES/tests/system/src/test/resources/runner/make-releasable.sh\" \"$SOURCES\"");
     }
 
+    @AfterEach
+    void stopAgent() {
+        project.output("gpgconf --kill gpg-agent");
+    }
+
     /** Commits a change, asserts that no release is made of it, and takes it back. */
     private String refusalAfter(String change) {
-        String output = project.output(change + " && git add . && git commit -qm change && ./release", 1);
-        assertThat(project.output("test ! -e dist && git tag && git reset -q --hard HEAD^"))
+        String output = project.output(change + " && git add . && git commit -qm change && " + RELEASE, 1);
+        assertThat(project.output("test ! -e dist && git tag && git status --short && git reset -q --hard HEAD^"))
                 .isEmpty();
         return output;
     }
 
     @Test
-    void theTestedPackageIsReleasedOnceWithItsChecksumsInTheTag() {
-        String deb = "quorate_1.2.3+g" + project.output("git rev-parse HEAD").substring(0, 10) + "_amd64.deb";
+    void theTestedPackagesAreSignedAndReleasedOnce() {
+        String commit = project.output("git rev-parse HEAD").strip();
+        String name = "quorate_1.2.3+g" + commit.substring(0, 10);
 
-        assertThat(project.output("./release")).containsSubsequence("all 3 shards", "check --test", deb, "v1.2.3");
+        assertThat(project.output(RELEASE))
+                .containsSubsequence("all 3 shards", "--test LatestRelease", name, "--test Arm64", "v1.2.3");
 
-        assertThat(project.output("cd dist/quorate-1.2.3; sha256sum --check SHA256SUMS"))
-                .contains(
-                        deb + ": OK", "quorate-1.2.3.cdx.json: OK", "quorate-1.2.3-source.tar.gz: OK", "Packages: OK");
-        assertThat(project.output("git cat-file tag $(git describe --exact-match)"))
+        // A user has only the published key.
+        assertThat(project.output("""
+                        set -e; gpg --dearmor <dist/*/quorate.asc >../trusted.gpg; key=$PWD/../trusted.gpg; cd dist/quorate-1.2.3
+                        gpgv --keyring $key SHA256SUMS.asc SHA256SUMS; sha256sum --check SHA256SUMS
+                        gpgv --keyring $key --output - InRelease | cmp - Release; cat Packages"""))
+                .contains(name + "_amd64.deb: OK", name + "_arm64.deb: OK", name + "_arm64.cdx.json: OK")
+                .contains("quorate-1.2.3-source.tar.gz: OK", "Filename: ./" + name + "_amd64.deb")
+                .contains("Filename: ./" + name + "_arm64.deb");
+        assertThat(project.output("git verify-tag --verbose $(git describe --exact-match)"))
                 .contains(project.output("cat dist/*/SHA256SUMS"));
-        assertThat(project.output("jq -r '.components[] | .name + \" \" + .version' dist/*/*.cdx.json"))
-                .contains("quorate-cli 1.2.3\n", "sqlite 3.4.5\n", "openjdk " + System.getProperty("java.version"));
-        assertThat(project.output("./release", 1)).contains("1.2.3 has been released");
+        assertEveryComponentHasTheHashOfItsFile();
+
+        assertThat(project.output("cat CHANGELOG.md"))
+                .isEqualTo("## 1.2.3 (2027-01-31)\n\nThis release is the commit `" + commit + "`.\n\nThe notes.\n");
+        assertThat(project.output("git commit -qam named && " + RELEASE, 1)).contains("released as the tag");
+        assertThat(project.output("git tag -d v1.2.3 && rm -r dist && " + RELEASE, 1))
+                .contains("released, because CHANGELOG.md names its commit");
+    }
+
+    private void assertEveryComponentHasTheHashOfItsFile() {
+        String listing =
+                "jq -r '.metadata.component, .components[] | [.name, .version, .hashes[0].content] | join(\" \")' ";
+        assertThat(project.output(listing + "dist/*/*_arm64.cdx.json").lines())
+                .allMatch(line -> line.matches(".* [0-9a-f]{64}"))
+                .contains(
+                        "quorate-cli 1.2.3 " + sha256("echo quorate-cli-1.2.3"),
+                        "openjdk 25.9 " + sha256("echo jvm arm64"),
+                        "sqlite 3.4.5 " + sha256("echo sqlite arm64"))
+                .anyMatch(line -> line.endsWith(sha256("cat dist/*/*_arm64.deb")));
+        assertThat(project.output(listing + "dist/*/*_amd64.cdx.json"))
+                .contains("openjdk " + System.getProperty("java.version") + ' ' + sha256("echo jvm amd64"));
+        assertThat(project.output(
+                        "jq -r '.components[].pedigree.ancestors[]?.hashes[].content' dist/*/*_amd64.cdx.json"))
+                .isEqualTo("published\n");
+    }
+
+    private String sha256(String command) {
+        return project.output(command + " | sha256sum").substring(0, 64);
+    }
+
+    @Test
+    void aReleaseNeedsAKeyThatSigns() {
+        assertThat(project.output("./release", 64)).contains("must be signed");
+        assertThat(project.output("./release --key nobody@example.org", 1))
+                .contains("cannot sign with the key 'nobody@example.org'")
+                .doesNotContain("1/5");
     }
 
     @Test
@@ -56,14 +105,15 @@ class ReleaseScriptTest {
                             + " failed 1a2b3c4d  seed 7 5 s  2026-01-01T00:00:00Z  0' >>tests/soak/ledger"))
                     .containsPattern(shard + " +failed");
         }
-        assertThat(project.output("touch forgotten; ./release", 1)).contains("commit or remove", "forgotten");
+        assertThat(project.output("touch forgotten; " + RELEASE, 1)).contains("commit or remove", "forgotten");
     }
 
     @Test
     void aFailedStepLeavesNeitherFilesNorATag() {
         assertThat(refusalAfter("echo '## 1.2.3 (unreleased)' >CHANGELOG.md")).contains("is no release");
-        assertThat(refusalAfter("echo false >>quorate")).contains("the packages were not built");
-        assertThat(refusalAfter("echo 'touch dist/lib/other-1.jar' >>quorate")).contains("differ in other-1.jar");
+        assertThat(refusalAfter("echo false >>quorate")).contains("the packages for amd64 were not built");
+        assertThat(refusalAfter("sed -i 's/for jar in/& other-1/' quorate")).contains("differ in other-1.jar");
+        assertThat(refusalAfter("echo '[ $arch = amd64 ]' >>quorate")).contains("for arm64 were not built");
         assertThat(refusalAfter("echo false >>check")).contains("nothing is released");
     }
 }

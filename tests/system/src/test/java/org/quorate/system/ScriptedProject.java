@@ -26,6 +26,7 @@ final class ScriptedProject {
                         directory.resolve("project").toString(),
                         "PATH=" + directory.resolve("bin") + ':' + System.getenv("PATH"),
                         "JAVA_HOME=" + System.getProperty("java.home"),
+                        "GNUPGHOME=" + directory.resolve("gnupg"),
                         "SOURCES=" + Path.of("../..").toAbsolutePath(),
                         "bash",
                         "-c",
