@@ -30,7 +30,8 @@ class.Gfs2InQemuTest          corosync
 "shellcheck"                  shellcheck
 "lintian"                     lintian
 "apt-extracttemplates"        apt-utils
-"jq"                          jq
+"jq"                          jq unzip
+"gpg"|make-signed-repository  gpg gpg-agent gpgv
 "spin"                        spin gcc libc6-dev
 '
 
@@ -90,6 +91,7 @@ provide_images() {
     ! tests_use 'MachinePool\.dataImage' || make_cached make-data-image || return
     ! tests_use 'MachinePool\.cephImage' || make_cached make-ceph-image || return
     ! tests_use 'MachinePool\.upsImage' || make_cached make-ups-image || return
+    ! tests_use 'MachinePool\.arm64Image' || make_cached make-arm64-image || return
     ! tests_use sh/make-mail-image || make_cached make-mail-image || return
     ! tests_use sh/make-guest-kernel || make_cached make-guest-kernel || return
     ! tests_use sh/make-storage-disk || make_cached make-storage-disk || return

@@ -98,6 +98,16 @@ final class MachinePool implements AutoCloseable {
         return Path.of(script("src/main/sh/make-ceph-image").strip());
     }
 
+    /** Returns an image of Debian 13 that has qemu, and the libraries that {@link #arm64Package} needs. */
+    static Path arm64Image() {
+        return Path.of(script("src/main/sh/make-arm64-image").strip());
+    }
+
+    /** Builds the Debian package for arm64 from the jars of this build. */
+    static Path arm64Package() {
+        return makePackage("target/package-arm64", "--jdk", arm64Image() + ".jdk");
+    }
+
     /**
      * Returns the Debian package, which is built once from the jars of this build. {@code -Dinterop.package} names
      * another package.
@@ -106,19 +116,16 @@ final class MachinePool implements AutoCloseable {
         JavaCommand.requireAllPrograms("the package");
         if (built == null) {
             String named = System.getProperty("interop.package");
-            built = Path.of(
-                    named != null
-                            ? named
-                            : script(
-                                            "../../packaging/make",
-                                            "--no-tarball",
-                                            "../../ops/cli/target/dist/lib",
-                                            "target/package")
-                                    .lines()
-                                    .findFirst()
-                                    .orElseThrow());
+            built = named != null ? Path.of(named) : makePackage("target/package");
         }
         return built;
+    }
+
+    private static Path makePackage(String directory, String... options) {
+        List<String> words = new ArrayList<>(List.of("../../packaging/make", "--no-tarball"));
+        words.addAll(List.of(options));
+        words.addAll(List.of("../../ops/cli/target/dist/lib", directory));
+        return Path.of(script(words.toArray(String[]::new)).lines().findFirst().orElseThrow());
     }
 
     /** Returns the package for Proxmox VE, which is built together with the other. */

@@ -1,13 +1,61 @@
 package org.quorate.system;
 
-import org.junit.jupiter.api.Tag;
+import static org.assertj.core.api.Assertions.assertThat;
 
-/** Upgrades a cluster of the latest release. {@code ./release} also runs this test, with the package that it has built. */
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Upgrades a cluster of the latest release from a signed repository, under writes and HA services. {@code ./release} also runs this test,
+ * with the directory that it has built.
+ */
 @Tag("soak")
-class LatestReleaseUpgradeTest extends RollingUpgradeTestBase {
+class LatestReleaseUpgradeTest extends HaLeaseTestBase {
     private static final String OLD_RELEASE = "d05a687e";
 
-    LatestReleaseUpgradeTest() {
-        super(OLD_RELEASE);
+    @Override
+    String clusterOptions() {
+        return DEFAULT_TIMES;
+    }
+
+    @Override
+    void installed() {
+        MachinePool.inParallel(room.all(), MachinePool::installOld);
+    }
+
+    /** The shared disks have the new release. */
+    @Override
+    void threeNodes() throws IOException {
+        Files.copy(MachinePool.packageOf(OLD_RELEASE), room.media().resolve("old.deb"));
+        createThreeNodes();
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveServices")
+    void noWriteIsLostAndNoServiceIsInterrupted() throws IOException {
+        ReleaseDirectory.provide(room, MachinePool::debianPackage);
+        List<String> before = instances();
+
+        UpgradeUnderWrites.run(room, this::upgrade);
+
+        assertThat(instances()).isEqualTo(before);
+        assertNothingWasContained();
+        note("  no service was interrupted");
+        // The new managers must be able to act on the state that the old ones have left.
+        BootedMachine victim = busiestFollower();
+        assertRecovered("a power loss after the upgrade", victim, victim::pullThePlug);
+    }
+
+    private void upgrade(BootedMachine node) {
+        ReleaseDirectory.addTo(node);
+        assertThat(node.output("apt-get -y install quorate 2>&1")).doesNotContain("quorate: ");
+        node.output("quorate version | grep -F $(dpkg-deb --field /media/quorate.deb Version)");
+        node.await("readlink /proc/$(" + mainPid("watchdog-mux") + ")/exe | grep -v deleted");
+        awaitLeases();
+        assertNoReset();
+        awaitAllServices();
     }
 }
