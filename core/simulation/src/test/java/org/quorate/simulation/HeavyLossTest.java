@@ -42,7 +42,12 @@ class HeavyLossTest {
                 SimulatedClusterBuilder.ofNodes(nodes).votes(3, votesOfNode3);
         SimulatedClusterBuilder corosync =
                 SimulatedClusterBuilder.ofNodes(nodes).votes(3, votesOfNode3).totem("fast_recovery: no");
-        assertThat(longOverlaps(repeating, lossy)).isLessThanOrEqualTo(longOverlaps(corosync, lossy));
+        long ours = longOverlaps(repeating, lossy);
+        long theirs = longOverlaps(corosync, lossy);
+        System.out.printf(
+                "%d nodes, node 3 with %d votes: a long overlap in %d of %d runs, and in %d with corosync's timing%n",
+                nodes, votesOfNode3, ours, SEEDS, theirs);
+        assertThat(ours).isLessThanOrEqualTo(theirs);
     }
 
     private static long longOverlaps(SimulatedClusterBuilder plan, PathSelection lossy) {
