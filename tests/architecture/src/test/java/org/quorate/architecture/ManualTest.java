@@ -1,0 +1,69 @@
+package org.quorate.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Keeps the manual short, and about the present release. */
+class ManualTest {
+    private static final int MAX_OPERATING_WORDS = 26_000;
+
+    /** The builds before 1.0.0, unlike the dashboard's preview of an action. */
+    private static final Pattern PREVIEW_BUILD = Pattern.compile(
+            "(?i)\\bpreviews?\\s+[123]\\b|\\b(the|three)\\s+previews\\b|\\b(runs?|from|to|of)\\s+(a|any)\\s+preview\\b");
+
+    private static final Pattern LINK_TO_PREVIEWS = Pattern.compile("\\[[^]]*]\\([a-z/]*previews\\.md\\)");
+
+    private final Map<String, String> pages = new TreeMap<>();
+
+    ManualTest() throws IOException {
+        for (Path file : RepositoryFiles.all()) {
+            if (file.toString().endsWith(".md")) {
+                pages.put(RepositoryFiles.ROOT.relativize(file).toString(), Files.readString(file));
+            }
+        }
+    }
+
+    @Test
+    void theOperatingPagesStayWithinTheirLength() {
+        long words = pages.entrySet().stream()
+                .filter(page -> page.getKey().startsWith("docs/operating/"))
+                .mapToLong(page ->
+                        matches(Pattern.compile("\\S+"), page.getValue()).size())
+                .sum();
+        assertThat(words)
+                .as("the words of docs/operating; move details to docs/reference")
+                .isBetween(1L, (long) MAX_OPERATING_WORDS);
+    }
+
+    @Test
+    void onlyTheirOwnPageDescribesThePreviews() {
+        assertThat(pages.entrySet())
+                .filteredOn(page -> PREVIEW_BUILD
+                        .matcher(LINK_TO_PREVIEWS.matcher(page.getValue()).replaceAll(""))
+                        .find())
+                .extracting(Map.Entry::getKey)
+                .containsExactly("docs/reference/previews.md");
+    }
+
+    /** A clone may have no tags. Only the newest entry can lack its commit, because {@code ./release} adds it afterwards. */
+    @Test
+    void theChangelogNamesTheCommitOfEachEarlierRelease() {
+        List<String> beginnings = matches(Pattern.compile("(?m)^## .*\n\n.*"), pages.getOrDefault("CHANGELOG.md", ""));
+        assertThat(beginnings.stream().skip(1))
+                .isNotEmpty()
+                .allMatch(beginning -> beginning.matches("## .*\n\nThis release is the commit `[0-9a-f]{40}`\\."));
+    }
+
+    private static List<String> matches(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(MatchResult::group).toList();
+    }
+}
