@@ -223,6 +223,11 @@ public final class HaSimulation {
         return leases != null && leases.hasFenceDevices();
     }
 
+    boolean hasVirtualMachines() {
+        LeaseSetup leases = setup.leases();
+        return leases != null && leases.isVirtual();
+    }
+
     WorkingGroup group() {
         return group;
     }

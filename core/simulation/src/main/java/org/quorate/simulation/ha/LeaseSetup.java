@@ -8,9 +8,10 @@ import java.util.stream.Stream;
  *
  * @param unguarded the nodes that begin with a watchdog-mux that has no guard
  * @param hasFenceDevices whether each node has a device that can switch it off
+ * @param isVirtual whether the nodes tell their daemons that they are virtual machines
  */
-public record LeaseSetup(List<Integer> unguarded, boolean hasFenceDevices) {
-    public static final LeaseSetup DEFAULT = new LeaseSetup(List.of(), false);
+public record LeaseSetup(List<Integer> unguarded, boolean hasFenceDevices, boolean isVirtual) {
+    public static final LeaseSetup DEFAULT = new LeaseSetup(List.of(), false, false);
 
     public LeaseSetup {
         unguarded = unguarded.stream().distinct().sorted().toList();
@@ -18,14 +19,18 @@ public record LeaseSetup(List<Integer> unguarded, boolean hasFenceDevices) {
 
     public LeaseSetup withoutGuardOn(int nodeId) {
         return new LeaseSetup(
-                Stream.concat(unguarded.stream(), Stream.of(nodeId)).toList(), hasFenceDevices);
+                Stream.concat(unguarded.stream(), Stream.of(nodeId)).toList(), hasFenceDevices, isVirtual);
     }
 
     public LeaseSetup withFenceDevices() {
-        return new LeaseSetup(unguarded, true);
+        return new LeaseSetup(unguarded, true, isVirtual);
+    }
+
+    public LeaseSetup onVirtualMachines() {
+        return new LeaseSetup(unguarded, hasFenceDevices, true);
     }
 
     LeaseSetup onNodesUpTo(int count) {
-        return new LeaseSetup(unguarded.stream().filter(id -> id <= count).toList(), hasFenceDevices);
+        return new LeaseSetup(unguarded.stream().filter(id -> id <= count).toList(), hasFenceDevices, isVirtual);
     }
 }

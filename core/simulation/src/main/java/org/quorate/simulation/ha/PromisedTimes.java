@@ -49,7 +49,10 @@ final class PromisedTimes {
 
     void sample() {
         List<HaMachine> members = all.members();
-        boolean hasLeases = all.configurations().newest().allowsLeases();
+        CorosyncConf conf = all.configurations().newest();
+        // A virtual machine gets a lease only if a fence device can end it, or if that lease never ends.
+        boolean hasLeases =
+                conf.allowsLeases() && (!all.hasVirtualMachines() || all.hasFenceDevices() || conf.isTwoNode());
         boolean isWhole = all.group().members().size() == members.size()
                 && !all.operator().hasDisarmed();
         boolean doDevicesWork = all.hasFenceDevices();

@@ -9,13 +9,18 @@ import java.util.function.Supplier;
 import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.spi.Machine;
 
-/** A physical machine as its daemons see it. The fence devices have a network of their own, which never fails. */
+/** A machine as its daemons see it. The fence devices have a network of their own, which never fails. */
 record SimulatedPower(HaSimulation all, HaMachine machine) implements Machine {
     private static final int LONGEST_ACTION_MILLIS = 2_000;
 
     @Override
     public String bootId() {
         return machine.bootId();
+    }
+
+    @Override
+    public boolean isVirtual() {
+        return all.hasVirtualMachines();
     }
 
     @Override

@@ -85,8 +85,12 @@ final class HaScenarioSyntax {
         if (line.accept("fence-devices")) {
             return setup.withLeases(leases.withFenceDevices());
         }
-        return setup.withPolicy(
-                line.choice(HaPolicy.class, "shutdown, locks, leases, no-guard, fence-devices, or a fencing policy"));
+        if (line.accept("virtual-machines")) {
+            return setup.withLeases(leases.onVirtualMachines());
+        }
+        return setup.withPolicy(line.choice(
+                HaPolicy.class,
+                "shutdown, locks, leases, no-guard, fence-devices, virtual-machines, or a fencing policy"));
     }
 
     private static HaSetup.Service readService(ScenarioLineReader line, HaSetup setup, NodeNumbers nodes)
@@ -122,6 +126,7 @@ final class HaScenarioSyntax {
         LeaseSetup leases = setup.leases();
         if (leases != null) {
             text.append(leases.hasFenceDevices() ? "ha leases\nha fence-devices\n" : "ha leases\n");
+            text.append(leases.isVirtual() ? "ha virtual-machines\n" : "");
             leases.unguarded().forEach(node -> text.append("ha no-guard " + node + "\n"));
         }
         for (HaSetup.Service service : setup.services()) {

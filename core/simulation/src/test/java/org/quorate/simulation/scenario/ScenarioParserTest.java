@@ -50,6 +50,14 @@ class ScenarioParserTest {
     }
 
     @Test
+    void soDoVirtualMachines() throws ScenarioSyntaxException {
+        Scenario scenario = ScenarioParser.parse("ha virtual-machines\nha fence-devices\nha no-guard 1\n");
+
+        assertThat(scenario.text()).contains("ha virtual-machines\n");
+        assertThat(ScenarioParser.parse(scenario.text())).isEqualTo(scenario);
+    }
+
+    @Test
     void soDoThoseWithFileSystems() throws ScenarioSyntaxException {
         for (long seed = 0; seed < 300; seed++) {
             Scenario scenario = RandomClusterScenario.withFiles(seed, 20);
