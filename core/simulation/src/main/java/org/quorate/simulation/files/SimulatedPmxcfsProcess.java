@@ -377,7 +377,7 @@ public final class SimulatedPmxcfsProcess {
     }
 
     /** Calls fsync. The caller gets no answer if the process ends first. */
-    void sync(Consumer<Result> caller) {
+    public void sync(Consumer<Result> caller) {
         scheduler.later(0, () -> writing.sync(caller));
     }
 

@@ -14,7 +14,7 @@ import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
 
 /**
- * Checks that appends are atomic (docs/operating/guarantees.md). All workers append lines to one file. Whenever an
+ * Checks that appends are atomic (docs/reference/guarantees.md). All workers append lines to one file. Whenever an
  * append is acknowledged, and when the cluster is idle, the file consists of whole lines without duplicates. It also
  * contains every line that was acknowledged in the ancestry of this state of the tree.
  */
