@@ -20,7 +20,7 @@ import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** The guarantees of docs/operating/guarantees.md for the file system, each at the moment at which it is hardest to keep. */
+/** The guarantees of docs/reference/guarantees.md for the file system, each at the moment at which it is hardest to keep. */
 class SafeDeliveryTest extends SteppedGroupTestBase {
     // ---- quorum
 
