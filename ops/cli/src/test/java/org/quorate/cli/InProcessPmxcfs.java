@@ -108,6 +108,11 @@ final class InProcessPmxcfs implements AutoCloseable {
         }
 
         @Override
+        public boolean waiveWitness() {
+            return false;
+        }
+
+        @Override
         public boolean acceptStaleFiles() {
             awaited = List.of();
             return true;

@@ -199,6 +199,18 @@ class WitnessMachinesTest extends HaLeaseTestBase {
     }
 
     @Test
+    @MachineTestStep(from = "witnessed")
+    @Order(4)
+    void theLastNodeRemovesAQdeviceWhoseQnetdIsLost() {
+        assertGoesOnWithout(one, two);
+        three.pullThePlug();
+        one.await("! corosync-quorumtool -s");
+
+        one.output("pvecm qdevice remove --others-are-off && pvecm delnode pvhp2");
+        assertOneCluster(one);
+    }
+
+    @Test
     @MachineTestStep(from = "oldCluster")
     @Order(5)
     void qnetdIsUpgradedFirstAndDowngradedFirst() throws IOException {

@@ -272,6 +272,11 @@ public final class ReplicatedTreeWriter implements Writing {
         return committing != null && committing.acceptStaleFiles();
     }
 
+    @Override
+    public boolean waiveWitness() {
+        return committing != null && committing.waiveWitness();
+    }
+
     /** Ends this process's part in the commit protocol at a clean shutdown, before the groups are left. It waits for the disk. */
     public void stop() {
         CommittingMember stopping = committing;

@@ -55,6 +55,14 @@ public interface Writing {
     }
 
     /**
+     * Lets a node that is alone write although qnetd cannot record that, until it loses quorum or meets another node. Returns false,
+     * and changes nothing, unless the node is alone and quorate.
+     */
+    default boolean waiveWitness() {
+        return false;
+    }
+
+    /**
      * Sends the other nodes a status change that this node has already applied.
      *
      * @param subtype the subtype of the message to the status group

@@ -141,6 +141,10 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         return staleFiles;
     }
 
+    WitnessClient witness() {
+        return witness;
+    }
+
     /** Starts a sync for which nobody waits. The store reports a failure itself. */
     private void startSync() {
         disk.start(_ -> {});
@@ -278,6 +282,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     public void membersChanged() {
         isUnmixed = false;
         dormantTicks = 0;
+        witness.endWaiver();
         beginRound(List.of(), 0);
     }
 
@@ -665,6 +670,9 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             // A is the only member, and its corosync was paused while B and C wrote. Its group and its authority are
             // the same afterwards, so nothing else would start the exchange in which A finds that it must wait.
             announced = WriteAuthority.NONE;
+        }
+        if (!quorum.isQuorate()) {
+            witness.endWaiver();
         }
         rings.quorumChanged();
         if (phase == Phase.TERM && !machine.mode().isOut()) {

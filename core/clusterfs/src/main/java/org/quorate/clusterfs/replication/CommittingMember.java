@@ -78,6 +78,11 @@ public final class CommittingMember {
         return replicator.isMember() && policy.staleFiles().override();
     }
 
+    /** See {@link WitnessClient#waive}. A waiting exchange goes on at the next tick. */
+    public boolean waiveWitness() {
+        return replicator.isMember() && policy.witness().waive();
+    }
+
     /** Records on disk that the process ends, and tells the others. No input may follow. */
     public void stop() {
         // At a shutdown corosync ends first, and the process keeps trying to join. A goodbye would record that the node

@@ -18,6 +18,10 @@ final class FakeWitness {
 
     boolean isReachable = true;
     boolean isStored = true;
+
+    /** Whether the QDevices pass writes on, which they do not without the vote. */
+    boolean takesWrites = true;
+
     private final Queue<Runnable> requests = new ArrayDeque<>();
     private long id = 77;
     private long revision = 1;
@@ -33,7 +37,7 @@ final class FakeWitness {
         if (!isReachable) {
             return Optional.empty();
         }
-        if (request.revision() == revision) {
+        if (takesWrites && request.revision() == revision) {
             missed[request.isOfPeer() ? 3 - node : node] = request.term();
             revision++;
         }

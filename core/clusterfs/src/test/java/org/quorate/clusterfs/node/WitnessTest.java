@@ -6,6 +6,8 @@ import static org.quorate.clusterfs.node.SteppedFakeGroup.files;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.clusterfs.node.SteppedFakeGroup.Member;
 import org.quorate.clusterfs.node.WriteQuorumRule.Count;
 import org.quorate.clusterfs.replication.ReplicationProgress;
@@ -368,6 +370,62 @@ class WitnessTest extends SteppedGroupTestBase {
         assertWrites(a, "second");
         formWithDevice(b);
         assertWaits(b, "qnetd has recorded");
+    }
+
+    /** The node has the votes of an operator in place of the QDevice's. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOperatorCanWaiveARecordThatCannotBeWritten(boolean isReachable) {
+        witness.isReachable = isReachable;
+        witness.takesWrites = false;
+        formWithDevice(a);
+        write(a, "forced");
+        group.pass(11);
+        assertThat(results).isEmpty();
+        assertThat(progress(a).reason()).contains("qnetd has not recorded");
+
+        assertThat(a.writing.waiveWitness()).isTrue();
+        group.pass(1);
+        assertThat(results).containsExactly(Result.OK);
+
+        witness.isReachable = true;
+        witness.takesWrites = true;
+        group.pass(22);
+        assertThat(witness.missed[2]).as("qnetd is told as soon as possible").isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWaiverEndsWithTheQuorumOrWhenThePeerReturns(boolean doesPeerReturn) {
+        formWithDevice(a);
+        assertThat(a.writing.waiveWitness()).isTrue();
+        if (doesPeerReturn) {
+            together();
+        } else {
+            form(false, a);
+        }
+
+        witness.isReachable = false;
+        formWithDevice(a);
+        write(a, "unrecorded");
+        group.pass(11);
+        assertThat(results).isEmpty();
+    }
+
+    @Test
+    void onlyAQuorateNodeThatIsAloneTakesAWaiver() {
+        assertThat(a.writing.waiveWitness()).isFalse();
+        form(false, a);
+        assertThat(a.writing.waiveWitness()).isFalse();
+    }
+
+    @Test
+    void aWaiverDoesNotOverruleWhatQnetdHasRecorded() {
+        formWithDevice(b);
+        assertWrites(b, "newer");
+        formWithDevice(a);
+        assertThat(a.writing.waiveWitness()).isTrue();
+        assertWaits(a, "qnetd has recorded");
     }
 
     @Test

@@ -249,6 +249,13 @@ public final class SimulatedFileSystem {
         }
     }
 
+    /** Does what {@code pvecm qdevice remove --others-are-off} asks of a node that lacks qnetd's vote. */
+    public void waiveWitness() {
+        if (process != null && !process.isPaused() && process.waiveWitness()) {
+            history.add(StaleWriteCause.OVERRIDE);
+        }
+    }
+
     /** Ends every wait for newer files within a second from now on. Proxmox's pmxcfs does not wait at all. */
     public void neverWait() {
         neverWaits = true;

@@ -381,6 +381,10 @@ public final class SimulatedPmxcfsProcess {
         scheduler.later(0, () -> writing.sync(caller));
     }
 
+    boolean waiveWitness() {
+        return writing.waiveWitness();
+    }
+
     boolean acceptStaleFiles() {
         return writing.acceptStaleFiles();
     }

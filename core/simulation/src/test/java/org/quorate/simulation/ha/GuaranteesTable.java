@@ -14,11 +14,7 @@ import java.util.regex.Pattern;
 /** Reads the first table of the guarantees page. It refuses any heading or wording that the test could not check. */
 final class GuaranteesTable {
     private static final Path PAGE = Path.of("../../docs/operating/guarantees.md");
-    private static final Pattern CELL =
-            Pattern.compile("(.+); (runs once|can run twice); (?:back in (\\d+) s|not back while qnetd is down)");
-
-    /** The time of services that do not come back. */
-    static final double NEVER = Double.POSITIVE_INFINITY;
+    private static final Pattern CELL = Pattern.compile("(.+); (runs once|can run twice); back in (\\d+) s");
 
     private GuaranteesTable() {}
 
@@ -115,7 +111,7 @@ final class GuaranteesTable {
                 fault,
                 find(Writes.values(), each -> each.words, claims.group(1)),
                 claims.group(2).equals("can run twice"),
-                claims.group(3) == null ? NEVER : Integer.parseInt(claims.group(3)));
+                Integer.parseInt(claims.group(3)));
     }
 
     private static <T> T find(T[] known, Function<T, String> wording, String text) {

@@ -2,7 +2,6 @@ package org.quorate.simulation.ha;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.quorate.simulation.ha.GuaranteesTable.NEVER;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,8 +41,7 @@ final class GuaranteesTableTest {
             case NODE_DIES, PAUSED_VM -> cluster == Cluster.TWO_NODE ? 170 : 100;
             case PARTITION -> cluster == Cluster.TWO_NODE ? 140 : 100;
             // No lease has to expire, so the master and the LRM each need a round at most.
-            case POWER_FAILURE -> 20;
-            case FORCED_QUORUM -> cluster == Cluster.QDEVICE ? NEVER : 20;
+            case POWER_FAILURE, FORCED_QUORUM -> 20;
         };
     }
 

@@ -251,10 +251,8 @@ final class ObservedCluster {
     /**
      * Does on a lone node what {@code pvecm expected 1 --others-are-off} does, or {@code pvecm qdevice remove --others-are-off} if there is
      * a QDevice. {@link SimulatedOperator} cannot do it, because it confirms only what is true.
-     *
-     * @return false if the command fails, because the node cannot write
      */
-    boolean forceQuorum(HaMachine lone) {
+    void forceQuorum(HaMachine lone) {
         int id = lone.nodeId();
         boolean hasDevice = ha.devices().isPresent();
         take("expect 1 on " + id);
@@ -264,15 +262,13 @@ final class ObservedCluster {
                 var _ = running.setVotes(lone.node().clockNanos(), id, 2);
             });
         }
-        boolean writes = happens(() -> {
+        await("the node takes writes", () -> {
             if (hasDevice) {
+                lone.files().waiveWitness();
                 lone.files().acceptStaleFiles();
             }
             return requireNonNull(lone.files().process()).takesWrites();
         });
-        if (!writes) {
-            return false;
-        }
         SimulatedMount mount = new SimulatedMount(lone, ha.threads(), "pvecm");
         PveStore store = new PveStore(mount, Map::of, new SimulatedHaClock(lone, ha.threads(), false), _ -> {});
         SimulatedThread command = ha.threads().start(() -> {
@@ -292,6 +288,5 @@ final class ObservedCluster {
             await("the reload has taken the vote away", () -> !lone.isRingQuorate());
             take("expect 1 on " + id);
         }
-        return true;
     }
 }

@@ -56,10 +56,9 @@ record TableScenario(Cluster cluster, Fault fault, int number, int watchSeconds)
         return cluster != Cluster.VIRTUAL_MACHINES && (fault == Fault.PAUSED_VM || variant() == 2);
     }
 
-    /** The last column also stands for two VMs with a QDevice, except that the second one says what forced quorum does to those. */
+    /** The last column also stands for two VMs with a QDevice. */
     private boolean hasDevice() {
-        return cluster == Cluster.QDEVICE
-                || (cluster == Cluster.VIRTUAL_MACHINES && fault != Fault.FORCED_QUORUM && number % 5 == 3);
+        return cluster == Cluster.QDEVICE || (cluster == Cluster.VIRTUAL_MACHINES && number % 5 == 3);
     }
 
     String setup() {
@@ -78,10 +77,6 @@ record TableScenario(Cluster cluster, Fault fault, int number, int watchSeconds)
     /** Runs the scenario. SingleInstance ends the run, unless the caller expects that a service runs twice. */
     Outcome run(boolean mayRunTwice) {
         return ObservedCluster.with(setup(), observed -> {
-            if (hasDevice() && fault == Fault.FORCED_QUORUM && (!areOthersOff() || variant() > 0)) {
-                // A witness blocks the command, so only a qnetd without one, such as Debian's, shows what it does.
-                observed.take("qnetd 1 disk unused");
-            }
             HaMachine victim = calmDown(observed);
             if (mayRunTwice) {
                 observed.ha().beReference();
@@ -187,7 +182,8 @@ record TableScenario(Cluster cluster, Fault fault, int number, int watchSeconds)
     }
 
     private OptionalDouble forceQuorum(ObservedCluster observed, HaMachine lone) {
-        if (hasDevice()) {
+        // In the last variant, the node reaches a qnetd that may have given the vote to the other node.
+        if (hasDevice() && (areOthersOff() || variant() < 2 || lone.nodeId() == 1)) {
             observed.take(areOthersOff() ? "qnetd 1 lost" : "qnetd 1 cut from " + lone.nodeId());
         }
         if (areOthersOff()) {
@@ -214,9 +210,7 @@ record TableScenario(Cluster cluster, Fault fault, int number, int watchSeconds)
         observed.await("the node runs", lone::canWork);
         observed.runFor(3_000);
         long sinceNanos = observed.nowNanos();
-        if (!observed.forceQuorum(lone)) {
-            return OptionalDouble.of(GuaranteesTable.NEVER);
-        }
+        observed.forceQuorum(lone);
         if (areOthersOff()) {
             return OptionalDouble.of(observed.awaitServices(sinceNanos));
         }

@@ -9,10 +9,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.clusterfs.message.EntryUpdateCodec;
+import org.quorate.clusterfs.node.Writing;
 import org.quorate.clusterfs.replication.ReplicationProgress;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
@@ -57,7 +59,8 @@ final class FsControlRequestHandler {
             case "rename" -> answer(files.rename(path(first), path(second)), first);
             case "time" -> answer(files.setTime(path(first), Long.parseLong(second)), first);
             case "sync" -> sync();
-            case "accept-stale" -> acceptStaleFiles();
+            case "accept-stale" -> overrule(Writing::acceptStaleFiles);
+            case "waive-witness" -> overrule(Writing::waiveWitness);
             case "log" ->
                 text(view -> view.status().clusterLogText(Integer.parseInt(first), SurrogateEscape.encode(second)));
             case "history" -> history(files.follow(path(first)));
@@ -96,10 +99,10 @@ final class FsControlRequestHandler {
                 .orElse("too few disks have stored it in time; see the log of pmxcfs, or run 'quorate doctor'");
     }
 
-    /** Answers whether writes were waiting. */
-    private FsControlFrame acceptStaleFiles() {
-        Result result = service.await((writing, caller) ->
-                caller.accept(writing.acceptStaleFiles() ? Result.OK : Result.refused(Errno.EINVAL)));
+    /** Applies an operator's decision, and answers whether it had an effect. */
+    private FsControlFrame overrule(Predicate<Writing> decision) {
+        Result result = service.await(
+                (writing, caller) -> caller.accept(decision.test(writing) ? Result.OK : Result.refused(Errno.EINVAL)));
         return FsControlFrame.answer(Boolean.toString(result.isOk()).getBytes(UTF_8));
     }
 

@@ -57,6 +57,11 @@ public final class StoreTickingTreeWriter implements Writing {
     }
 
     @Override
+    public boolean waiveWitness() {
+        return writing.waiveWitness();
+    }
+
+    @Override
     public void tellOthers(int subtype, byte[] body) {
         writing.tellOthers(subtype, body);
     }

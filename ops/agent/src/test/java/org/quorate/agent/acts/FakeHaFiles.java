@@ -110,6 +110,11 @@ final class FakeHaFiles implements ClusterFileSystem, PmxcfsControl {
     }
 
     @Override
+    public boolean waiveWitness() {
+        return false;
+    }
+
+    @Override
     public boolean acceptStaleFiles() {
         return false;
     }

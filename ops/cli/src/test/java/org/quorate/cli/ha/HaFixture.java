@@ -265,6 +265,11 @@ public final class HaFixture {
             }
 
             @Override
+            public boolean waiveWitness() {
+                return false;
+            }
+
+            @Override
             public boolean acceptStaleFiles() {
                 return false;
             }

@@ -349,6 +349,14 @@ public final class QdeviceSetup {
         if (own.totalVotes() < own.quorum()) {
             corosyncControl.setVotes(own.nodeId(), own.votes() + own.quorum() - own.totalVotes());
         }
+        // One of two nodes tells qnetd before it writes alone, which only a QDevice that casts its vote passes on.
+        if (!own.flags().contains(VoteInfo.Flag.DEVICE_CAST_VOTE)
+                && conf.nodes().size() == 2
+                && !corosyncControl.absent(conf).isEmpty()
+                && managedHost.time().waitUntil(managedHost.ringSeconds(), etcPve::isQuorate)) {
+            // A pmxcfs that never agrees is one without a witness.
+            boolean _ = managedHost.time().waitUntil(EXCHANGE_SECONDS, managedHost.pmxcfs()::waiveWitness);
+        }
         if (!giveUpFilesOfAbsentNodes()) {
             etcPve.requireCurrentFiles();
         }

@@ -132,6 +132,11 @@ public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
         return within(CHANGE_SECONDS, () -> ask("accept-stale").equals(Optional.of("true")));
     }
 
+    @Override
+    public boolean waiveWitness() throws IOException {
+        return within(CHANGE_SECONDS, () -> ask("waive-witness").equals(Optional.of("true")));
+    }
+
     /** Returns the answer, or nothing if the pmxcfs is Proxmox's or does not know the request. */
     private Optional<String> ask(String request) throws IOException {
         FsControlClient pmxcfs;

@@ -58,4 +58,11 @@ public interface PmxcfsControl {
 
     /** Ends the wait for the {@link #awaitedNodes}, and returns whether there was one. */
     boolean acceptStaleFiles() throws IOException;
+
+    /**
+     * Lets this node write although qnetd cannot record that, until it loses quorum or meets another node.
+     *
+     * @return false if the node is not alone and quorate, or if its pmxcfs knows no witness
+     */
+    boolean waiveWitness() throws IOException;
 }

@@ -165,6 +165,16 @@ class DurabilityTest {
         assertRun(cluster, removeDevice("others-are-off", "1"), true, "going on without node 2 (b)");
     }
 
+    @Test
+    void aNodeThatHasLostItsPeerAndQnetdDoesNotWaitForTheWitness() {
+        FakeCluster cluster = switchedOff(after(TWO, inviteDevice()), "b");
+        cluster.isQnetdUp = false;
+        cluster.formRings();
+        cluster.idle();
+        cluster.node("a").pmxcfs.awaitsWitness = true;
+        assertRun(cluster, removeDevice("others-are-off", "1"), true, "Removed Qdevice");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "\0\0\0", "private key of a, made earlier"})
     void updatecertsCompletesRootsKey(String privateKey) {

@@ -78,7 +78,7 @@ final class FakeFiles implements FileAccess {
         if (!isInTree(path)) {
             change.accept(node.disk);
             node.cluster.onDiskChange(path);
-        } else if (!node.pmxcfs.awaited.isEmpty()) {
+        } else if (!node.pmxcfs.awaited.isEmpty() || node.pmxcfs.awaitsWitness) {
             throw new FileSystemException(path, null, "Device or resource busy");
         } else if (node.pmxcfs.isWritable()) {
             node.pmxcfs.change(change);

@@ -32,6 +32,9 @@ final class FakePmxcfs implements PmxcfsControl {
     /** While this is not empty, changes fail. */
     List<AwaitedNode> awaited = List.of();
 
+    /** While this is set, changes fail too. */
+    boolean awaitsWitness;
+
     boolean isDiskHanging;
     long syncedVersion;
 
@@ -70,6 +73,12 @@ final class FakePmxcfs implements PmxcfsControl {
         boolean wasWaiting = !awaited.isEmpty();
         awaited = List.of();
         return wasWaiting;
+    }
+
+    @Override
+    public boolean waiveWitness() {
+        awaitsWitness &= !isWritable();
+        return isWritable();
     }
 
     boolean isMounted() {
