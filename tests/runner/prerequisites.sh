@@ -9,6 +9,7 @@ class.QdeviceTestProcess      corosync-qdevice corosync-qnetd
 class.NotifydTest             corosync-notifyd
 class.QuorateToolsCompat      corosync-notifyd dbus-daemon dbus-bin
 class.MachinePool             debootstrap systemd-container openssh-client iproute2
+class.AnsibleController       ansible-core python3
 class.Browser\b               chromium chromium-driver curl
 class.(Test)?NetworkNamespace iproute2
 class.MonitoringPluginTest    nagios-nrpe-server nagios-nrpe-plugin

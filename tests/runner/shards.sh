@@ -96,6 +96,7 @@ inputs_of() {
         # The programs of the QDevice start through the top package of the command line.
         ! runs_only_daemons <<<"$sources" || unused='^(daemons/ha-daemons|ops/(agent|diagnosis|management)|ops/cli/.*/org/quorate/cli/[a-z]+)/'
     fi
+    ! xargs grep -qF '"../../ansible"' <<<"$sources" || used+='|ansible'
     named=$(xargs grep -ohE '[a-z-]+/src/test/' "$module/pom.xml" <<<"$sources" | sed 's|^|/|' | paste -s -d '|')
     sources=$sources awk -v used="^($used)(/|\$)" -v unused="$unused" -v module="$module/" -v tests="^$module/${named:+|$named}" '
         BEGIN { for (i = split(ENVIRON["sources"], list); i > 0; i--) sources[list[i]] }
