@@ -14,7 +14,7 @@ import org.quorate.clusterfs.commit.WitnessRule;
 final class WitnessClient {
     private static final int POLL_TICKS = 10;
 
-    /** For how many ticks a node that has its peer's vote waits for the witness. */
+    /** For how many ticks a node that has its peer's vote, or a waiver, waits for the witness. */
     private static final int BYPASS_TICKS = 2;
 
     /** What the record means for a member that is alone, and is about to send its hello. */
@@ -131,7 +131,8 @@ final class WitnessClient {
         WitnessRecord known = record;
         if (!isFresh) {
             ask(Request.READ, false);
-            return Verdict.PENDING;
+            // A QDevice that hangs never answers, and the operator's votes keep the node quorate meanwhile.
+            return isWaived && ticksInExchange >= BYPASS_TICKS ? Verdict.SILENT : Verdict.PENDING;
         }
         if (known == null) {
             // The QDevice has died or lost qnetd, but its vote still counts. The peer would never hear of this term.

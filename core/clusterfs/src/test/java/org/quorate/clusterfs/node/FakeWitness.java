@@ -17,6 +17,7 @@ final class FakeWitness {
     final Set<Integer> unsupported = new HashSet<>();
 
     boolean isReachable = true;
+    boolean isHanging;
     boolean isStored = true;
 
     /** Whether the QDevices pass writes on, which they do not without the vote. */
@@ -45,7 +46,7 @@ final class FakeWitness {
     }
 
     boolean answerNext() {
-        Runnable next = requests.poll();
+        Runnable next = isHanging ? null : requests.poll();
         if (next != null) {
             next.run();
         }

@@ -374,9 +374,10 @@ class WitnessTest extends SteppedGroupTestBase {
 
     /** The node has the votes of an operator in place of the QDevice's. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anOperatorCanWaiveARecordThatCannotBeWritten(boolean isReachable) {
-        witness.isReachable = isReachable;
+    @ValueSource(strings = {"declining", "unreachable", "hanging"})
+    void anOperatorCanWaiveARecordThatCannotBeWritten(String device) {
+        witness.isReachable = !device.equals("unreachable");
+        witness.isHanging = device.equals("hanging");
         witness.takesWrites = false;
         formWithDevice(a);
         write(a, "forced");
@@ -385,10 +386,11 @@ class WitnessTest extends SteppedGroupTestBase {
         assertThat(progress(a).reason()).contains("qnetd has not recorded");
 
         assertThat(a.writing.waiveWitness()).isTrue();
-        group.pass(1);
+        group.pass(2);
         assertThat(results).containsExactly(Result.OK);
 
         witness.isReachable = true;
+        witness.isHanging = false;
         witness.takesWrites = true;
         group.pass(22);
         assertThat(witness.missed[2]).as("qnetd is told as soon as possible").isPositive();
