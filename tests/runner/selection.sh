@@ -100,6 +100,7 @@ select_for_change() {
     */src/test/*) select_modules "$module" ;;
     */*/src/* | */*/pom.xml) select_dependents "$module" ;;
     docs/java/examples/* | packaging/* | quorate) select_dependents daemons/daemon && select_modules ops/agent ;;
+    ansible/*) select_class tests/system/src/test/java/org/quorate/system/AnsibleSyntaxTest.java ;;
     docs/* | *.md | LICENSE | tests/soak/ledger) ;;
     *) select_modules "${modules[@]}" ;;
     esac

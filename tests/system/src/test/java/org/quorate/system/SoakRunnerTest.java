@@ -155,6 +155,13 @@ class SoakRunnerTest {
     }
 
     @Test
+    void theAnsibleRoleCountsOnlyIfAShardNamesIt() {
+        project.output(
+                "echo '\"../../ansible\"' >>core/c/src/test/java/CTest.java; ./check --soak; mkdir ansible; touch ansible/site.yml");
+        assertThat(started(project.output("./check --soak"))).containsExactly("c");
+    }
+
+    @Test
     void theDoctorMakesNoShardStaleThatRunsOnlyDaemons() {
         String inputs = "cd \"$SOURCES\"; for part in selection shards; do . tests/runner/$part.sh; done; read_shards;"
                 + " git ls-files | inputs_of %s | cut -d / -f 1,2 | sort -u";
