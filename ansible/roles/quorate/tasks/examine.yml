@@ -6,7 +6,8 @@
     stdin: "{{ lookup('ansible.builtin.file', role_path ~ '/files/examine.py') }}"
   delegate_to: "{{ item }}"
   loop: "{{ _quorate_hosts }}"
-  run_once: true
+  # With run_once, one unreachable host would end the play for all, in spite of ignore_unreachable.
+  when: inventory_hostname == ansible_play_batch[0]
   register: _quorate_examination
   check_mode: false
   changed_when: false
@@ -16,7 +17,7 @@
 - name: Note the state of the hosts
   ansible.builtin.set_fact:
     _quorate_seen: >-
-      {{ _quorate_examination.results | selectattr('stdout', 'defined') | map(attribute='stdout') | select | map('from_json') | list }}
+      {{ _quorate_answers | selectattr('stdout', 'defined') | map(attribute='stdout') | select | map('from_json') | list }}
   run_once: true
 
 - name: Stop on a host that could not be examined
@@ -24,4 +25,4 @@
     msg: "{{ inventory_hostname }} could not be examined: {{ _quorate_result.stderr | default('') or _quorate_result.msg | default('') }}"
   when: inventory_hostname in _quorate_unseen
   vars:
-    _quorate_result: "{{ _quorate_examination.results | selectattr('item', 'eq', inventory_hostname) | first }}"
+    _quorate_result: "{{ _quorate_answers | selectattr('item', 'eq', inventory_hostname) | first }}"

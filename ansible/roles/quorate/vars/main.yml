@@ -1,6 +1,7 @@
 ---
 # These follow from the last examination. Each element of _quorate_seen is what files/examine.py has printed for one host.
 _quorate_hosts: "{{ quorate_nodes + quorate_qnetd_hosts }}"
+_quorate_answers: "{{ hostvars[ansible_play_batch[0]]._quorate_examination.results }}"
 _quorate_unseen: "{{ _quorate_hosts | reject('in', _quorate_seen | map(attribute='host') | list) | list }}"
 _quorate_self: "{{ _quorate_seen | selectattr('host', 'eq', inventory_hostname) | first }}"
 _quorate_qnetd: "{{ _quorate_seen | selectattr('host', 'in', quorate_qnetd_hosts) | list }}"

@@ -198,7 +198,12 @@ class AnsibleRoleTest extends BootedMachinesTestBase {
         assertRefusedUntouched(
                 "belongs to the cluster 'testcluster', not to 'other'", "-e", "quorate_cluster_name=other");
 
+        // A member that is down does not hold up the others.
         one.close();
+        assertThat(ansible.refused())
+                .contains("pvhp1 could not be examined")
+                .containsPattern("pvhp2 .* changed=0 .* failed=0")
+                .contains("Start the service that this host needs first");
         one.powerOn();
         one.awaitBoot();
         ansible.admit(one);
