@@ -259,9 +259,6 @@ public final class BoundedRecovery {
     private boolean mustWait(ModelService service) {
         boolean trustsWatchdogs = group.members().stream().allMatch(HaMachine::hasOnlyMajorityQuorums);
         for (HaMachine machine : all.machines()) {
-            if (all.hazards().isEditedByHand(machine) && (owns(machine, service) || !service.isGuest())) {
-                return true;
-            }
             if (group.has(machine) || isKnownNotToRun(machine, service)) {
                 continue;
             }
@@ -281,7 +278,9 @@ public final class BoundedRecovery {
                 return true;
             }
         }
-        return false;
+        // This comes last, so that a node with an unguarded service is recognized however it was lost.
+        return all.machines().stream()
+                .anyMatch(each -> all.hazards().isEditedByHand(each) && (owns(each, service) || !service.isGuest()));
     }
 
     /** Only the guards of a majority can confirm the end of a lease, and a member may have booted without its guard since. */

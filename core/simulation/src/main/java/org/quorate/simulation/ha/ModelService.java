@@ -34,6 +34,9 @@ public final class ModelService {
     /** The machines that were suspended with an instance when another one started. */
     private final Set<HaMachine> superseded = new HashSet<>();
 
+    /** The machines that were awake with an instance when another one started. Only the reference run continues after that. */
+    private final Set<HaMachine> duplicated = new HashSet<>();
+
     private int interruptions;
 
     private boolean isMovable = true;
@@ -268,8 +271,10 @@ public final class ModelService {
             superseded.add(host);
             interruptions++;
         } else if (host != null) {
+            duplicated.add(host);
             all.onDoubleRun(SingleInstance.violation(this, host, machine, all.nowNanos()));
         }
+        duplicated.remove(machine);
         if (lastHost != machine) {
             forgetInspection();
         }
@@ -289,6 +294,9 @@ public final class ModelService {
             all.note(machine.nodeId(), "no longer runs its outdated " + id + ": it " + how);
         } else if (paused.remove(machine) != null) {
             all.note(machine.nodeId(), "no longer has the paused " + id + ": it " + how);
+        } else if (duplicated.remove(machine)) {
+            all.note(machine.nodeId(), "no longer runs its duplicate of " + id + ": it " + how);
+            interruptions++;
         }
     }
 

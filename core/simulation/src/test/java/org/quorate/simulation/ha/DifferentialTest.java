@@ -111,6 +111,26 @@ final class DifferentialTest {
                 .isEmpty();
     }
 
+    /** The others cannot tell whether the node guards such a guest. If it does not, Proxmox's policy runs the guest twice. */
+    @Test
+    void aGuestThatIsAddedAfterItsNodeWasRemovedByHandIsUnguarded() {
+        String script = "ha leases\nduration 320s\nat 60s delnode 3 by-hand\nat 76s service vm:100 managed\n";
+
+        assertThat(HaScripts.runsTwiceUnderProxmox(HaScripts.parse("service vm:100 on 3 unmanaged\n" + script)))
+                .isTrue();
+        assertThat(HaScripts.compare("service vm:100 on 3\n" + script + "at 74s service vm:100 ignored\n")
+                        .exception())
+                .contains(UnsafeSchedule.UNGUARDED_NODE);
+    }
+
+    /** After the step of the clock, Proxmox's policy starts the guest a second time, before the watchdog ends the first instance. */
+    @Test
+    void theResetOfAGuestThatRunsTwiceIsAnInterruptionToo() throws IOException {
+        String script = scriptOf(UnsafeSchedule.CLOCK_STEP).replace("vm:101 on 3", "vm:101 on 3 on-isolation reset");
+
+        assertThat(HaScripts.compare(script).exception()).contains(UnsafeSchedule.CLOCK_STEP);
+    }
+
     /** Node 4 has changed to a lock. Node 1 has never seen that lock, so as master or as its timekeeper it would begin the wait again. */
     @Test
     void aNodeThatRejoinsDelaysNoRecovery() {
