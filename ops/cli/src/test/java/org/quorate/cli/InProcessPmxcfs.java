@@ -108,7 +108,7 @@ final class InProcessPmxcfs implements AutoCloseable {
         }
 
         @Override
-        public boolean waiveWitness() {
+        public boolean markQuorumForced() {
             return false;
         }
 

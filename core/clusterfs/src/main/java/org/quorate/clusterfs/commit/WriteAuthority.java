@@ -6,7 +6,7 @@ package org.quorate.clusterfs.commit;
 public enum WriteAuthority {
     /** The group may not write. */
     NONE,
-    /** The ring is quorate only because the expected votes were lowered, so another partition may be quorate, too. */
+    /** The ring is quorate only because an operator has changed the votes, so another partition may be quorate, too. */
     FORCED,
     /** The ring is quorate, but some of its votes come from a QDevice, a tie breaker or nodes that run no file system. */
     QUORUM,

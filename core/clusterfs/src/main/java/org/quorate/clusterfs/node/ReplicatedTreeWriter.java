@@ -273,8 +273,8 @@ public final class ReplicatedTreeWriter implements Writing {
     }
 
     @Override
-    public boolean waiveWitness() {
-        return committing != null && committing.waiveWitness();
+    public boolean markQuorumForced() {
+        return committing != null && committing.markQuorumForced();
     }
 
     /** Ends this process's part in the commit protocol at a clean shutdown, before the groups are left. It waits for the disk. */

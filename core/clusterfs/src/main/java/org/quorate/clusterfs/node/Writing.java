@@ -55,10 +55,10 @@ public interface Writing {
     }
 
     /**
-     * Lets a node that is alone write although qnetd cannot record that, until it loses quorum or meets another node. Returns false,
-     * and changes nothing, unless the node is alone and quorate.
+     * Treats this node's quorum like one by lowered expected votes, until it loses quorum or meets another node. Returns false, and
+     * changes nothing, unless the node is alone and quorate.
      */
-    default boolean waiveWitness() {
+    default boolean markQuorumForced() {
         return false;
     }
 

@@ -104,6 +104,9 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     private int dormantTicks;
 
+    /** See {@link #markQuorumForced}. */
+    private boolean isQuorumForced;
+
     /** Whether this member has promised the term of the current round. */
     private boolean isPromised;
 
@@ -141,8 +144,23 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         return staleFiles;
     }
 
-    WitnessClient witness() {
-        return witness;
+    /**
+     * Counts the quorum of a member that is alone as forced, until it loses quorum or meets another member. An operator has given A
+     * the QDevice's votes in order to remove it, and corosync's count does not show that. With a real quorum's authority, A would
+     * wait forever for a lost qnetd. And if B is only cut off, A's changes could replace those that B makes with the QDevice's vote.
+     *
+     * @return whether the member is alone and quorate, without which nothing changes
+     */
+    boolean markQuorumForced() {
+        if (!machine.members().isAlone() || !quorum.isQuorate()) {
+            return false;
+        }
+        isQuorumForced = true;
+        machine.log(
+                Level.WARNING, "an operator has forced quorum; this node's changes yield to those of a real quorum");
+        followWitness();
+        restartIfAuthorityChanged();
+        return true;
     }
 
     /** Starts a sync for which nobody waits. The store reports a failure itself. */
@@ -282,7 +300,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     public void membersChanged() {
         isUnmixed = false;
         dormantTicks = 0;
-        witness.endWaiver();
+        isQuorumForced = false;
         beginRound(List.of(), 0);
     }
 
@@ -300,7 +318,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     }
 
     private WriteAuthority authority() {
-        return quorum.authority(machine.members().all());
+        WriteAuthority counted = quorum.authority(machine.members().all());
+        return isQuorumForced && counted == WriteAuthority.QUORUM ? WriteAuthority.FORCED : counted;
     }
 
     @Override
@@ -671,9 +690,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             // the same afterwards, so nothing else would start the exchange in which A finds that it must wait.
             announced = WriteAuthority.NONE;
         }
-        if (!quorum.isQuorate()) {
-            witness.endWaiver();
-        }
+        // The operator has judged one partition, and not a later one.
+        isQuorumForced &= quorum.isQuorate();
         rings.quorumChanged();
         if (phase == Phase.TERM && !machine.mode().isOut()) {
             committer.repeatAck();

@@ -78,9 +78,9 @@ public final class CommittingMember {
         return replicator.isMember() && policy.staleFiles().override();
     }
 
-    /** See {@link WitnessClient#waive}. A waiting exchange goes on at the next tick. */
-    public boolean waiveWitness() {
-        return replicator.isMember() && policy.witness().waive();
+    /** See {@link CommitLogDeliveryPolicy#markQuorumForced}. */
+    public boolean markQuorumForced() {
+        return replicator.isMember() && policy.markQuorumForced();
     }
 
     /** Records on disk that the process ends, and tells the others. No input may follow. */

@@ -14,7 +14,7 @@ import org.quorate.clusterfs.commit.WitnessRule;
 final class WitnessClient {
     private static final int POLL_TICKS = 10;
 
-    /** For how many ticks a node that has its peer's vote, or a waiver, waits for the witness. */
+    /** For how many ticks a node that has its peer's vote waits for the witness. */
     private static final int BYPASS_TICKS = 2;
 
     /** What the record means for a member that is alone, and is about to send its hello. */
@@ -64,9 +64,6 @@ final class WitnessClient {
     /** Whether the peer may have taken up this member's offer in a term that this member has not adopted. */
     private boolean isOfferOpen;
 
-    /** Whether an operator lets this member go on although the record cannot be written. See {@link #waive}. */
-    private boolean isWaived;
-
     WitnessClient(ReplicationStateMachine machine, WriteQuorum quorum, CommitLog log) {
         this.machine = machine;
         this.quorum = quorum;
@@ -80,23 +77,6 @@ final class WitnessClient {
     /** Returns whether the peer may rely on this node to tell the witness. */
     boolean isBound() {
         return isUsed() && (log.lastTerm().witness().id() != 0 || isOfferOpen);
-    }
-
-    /**
-     * Lets this member begin a term that qnetd has not recorded, until {@link #endWaiver}. B and qnetd are lost for good, and the
-     * operator gives A their votes in order to remove the QDevice. A would otherwise wait for qnetd forever. As with lowered
-     * expected votes, what A then writes is lost if B is not really off.
-     *
-     * @return whether the member is alone and quorate, without which nothing changes
-     */
-    boolean waive() {
-        isWaived = machine.members().isAlone() && quorum.isQuorate();
-        return isWaived;
-    }
-
-    /** The operator has judged one partition, and not a later one in which the peer may write. */
-    void endWaiver() {
-        isWaived = false;
     }
 
     /** @param isAfterEviction whether the peer has left without answering a probe */
@@ -131,12 +111,11 @@ final class WitnessClient {
         WitnessRecord known = record;
         if (!isFresh) {
             ask(Request.READ, false);
-            // A QDevice that hangs never answers, and the operator's votes keep the node quorate meanwhile.
-            return isWaived && ticksInExchange >= BYPASS_TICKS ? Verdict.SILENT : Verdict.PENDING;
+            return Verdict.PENDING;
         }
         if (known == null) {
             // The QDevice has died or lost qnetd, but its vote still counts. The peer would never hear of this term.
-            return passes && isBound() && !isWaived ? Verdict.PENDING : Verdict.SILENT;
+            return passes && isBound() ? Verdict.PENDING : Verdict.SILENT;
         }
         if (WitnessRule.refuses(last, known)) {
             return Verdict.OUTDATED;
@@ -147,7 +126,7 @@ final class WitnessClient {
             return Verdict.DORMANT;
         }
         // A survivor goes on although qnetd cannot store the term, or has no record at all.
-        if ((passes || isVouched) && known.revision() != 0 && !write(known, true, term) && !isWaived) {
+        if ((passes || isVouched) && known.revision() != 0 && !write(known, true, term)) {
             return Verdict.PENDING;
         }
         return !passes && isVouched ? Verdict.VOUCHED : Verdict.SILENT;

@@ -375,7 +375,7 @@ class WitnessTest extends SteppedGroupTestBase {
     /** The node has the votes of an operator in place of the QDevice's. */
     @ParameterizedTest
     @ValueSource(strings = {"declining", "unreachable", "hanging"})
-    void anOperatorCanWaiveARecordThatCannotBeWritten(String device) {
+    void aForcedQuorumNeedsNoRecord(String device) {
         witness.isReachable = !device.equals("unreachable");
         witness.isHanging = device.equals("hanging");
         witness.takesWrites = false;
@@ -385,9 +385,10 @@ class WitnessTest extends SteppedGroupTestBase {
         assertThat(results).isEmpty();
         assertThat(progress(a).reason()).contains("qnetd has not recorded");
 
-        assertThat(a.writing.waiveWitness()).isTrue();
-        group.pass(2);
+        assertThat(a.writing.markQuorumForced()).isTrue();
+        group.pass(1);
         assertThat(results).containsExactly(Result.OK);
+        assertThat(a.lines).anyMatch(line -> line.contains("an operator has forced quorum"));
 
         witness.isReachable = true;
         witness.isHanging = false;
@@ -398,9 +399,9 @@ class WitnessTest extends SteppedGroupTestBase {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aWaiverEndsWithTheQuorumOrWhenThePeerReturns(boolean doesPeerReturn) {
+    void aQuorumCountsAsForcedUntilItEndsOrThePeerReturns(boolean doesPeerReturn) {
         formWithDevice(a);
-        assertThat(a.writing.waiveWitness()).isTrue();
+        assertThat(a.writing.markQuorumForced()).isTrue();
         if (doesPeerReturn) {
             together();
         } else {
@@ -415,19 +416,41 @@ class WitnessTest extends SteppedGroupTestBase {
     }
 
     @Test
-    void onlyAQuorateNodeThatIsAloneTakesAWaiver() {
-        assertThat(a.writing.waiveWitness()).isFalse();
+    void onlyANodeThatIsAloneCanHaveAForcedQuorum() {
+        assertThat(a.writing.markQuorumForced()).isFalse();
         form(false, a);
-        assertThat(a.writing.waiveWitness()).isFalse();
+        assertThat(a.writing.markQuorumForced()).isFalse();
     }
 
     @Test
-    void aWaiverDoesNotOverruleWhatQnetdHasRecorded() {
+    void manyChangesWithAForcedQuorumYieldToOneByTheNodeThatHasTheVote() {
         formWithDevice(b);
-        assertWrites(b, "newer");
+        assertWrites(b, "real");
         formWithDevice(a);
-        assertThat(a.writing.waiveWitness()).isTrue();
-        assertWaits(a, "qnetd has recorded");
+        assertThat(a.writing.markQuorumForced()).isTrue();
+        group.pass(1);
+        for (String name : List.of("forced1", "forced2", "forced3")) {
+            assertWrites(a, name);
+        }
+
+        together();
+
+        assertThat(files(a, b)).containsExactly("real");
+        assertThat(a.kept).hasSize(1);
+    }
+
+    @Test
+    void changesWithAForcedQuorumStayIfThePeerWasOff() throws Exception {
+        b.restart();
+        witness.isReachable = false;
+        formWithDevice(a);
+        assertThat(a.writing.markQuorumForced()).isTrue();
+        group.pass(1);
+        assertWrites(a, "forced");
+
+        together();
+
+        assertThat(files(a, b)).containsExactly("forced");
     }
 
     @Test

@@ -249,11 +249,13 @@ public final class SimulatedFileSystem {
         }
     }
 
-    /** Does what {@code pvecm qdevice remove --others-are-off} asks of a node that lacks qnetd's vote. */
-    public void waiveWitness() {
-        if (process != null && !process.isPaused() && process.waiveWitness()) {
+    /** Does what {@code pvecm qdevice remove --others-are-off} asks of a node that lacks qnetd's vote, and returns whether it agreed. */
+    public boolean markQuorumForced() {
+        boolean isMarked = process != null && !process.isPaused() && process.markQuorumForced();
+        if (isMarked) {
             history.add(StaleWriteCause.OVERRIDE);
         }
+        return isMarked;
     }
 
     /** Ends every wait for newer files within a second from now on. Proxmox's pmxcfs does not wait at all. */

@@ -381,8 +381,8 @@ public final class SimulatedPmxcfsProcess {
         scheduler.later(0, () -> writing.sync(caller));
     }
 
-    boolean waiveWitness() {
-        return writing.waiveWitness();
+    boolean markQuorumForced() {
+        return writing.markQuorumForced();
     }
 
     boolean acceptStaleFiles() {

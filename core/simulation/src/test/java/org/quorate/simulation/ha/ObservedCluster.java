@@ -261,14 +261,11 @@ final class ObservedCluster {
             lone.node().input(running -> {
                 var _ = running.setVotes(lone.node().clockNanos(), id, 2);
             });
+            await("pmxcfs has learned of the quorum", lone.files()::markQuorumForced);
         }
-        await("the node takes writes", () -> {
-            if (hasDevice) {
-                lone.files().waiveWitness();
-                lone.files().acceptStaleFiles();
-            }
-            return requireNonNull(lone.files().process()).takesWrites();
-        });
+        await(
+                "the node takes writes",
+                () -> requireNonNull(lone.files().process()).takesWrites());
         SimulatedMount mount = new SimulatedMount(lone, ha.threads(), "pvecm");
         PveStore store = new PveStore(mount, Map::of, new SimulatedHaClock(lone, ha.threads(), false), _ -> {});
         SimulatedThread command = ha.threads().start(() -> {

@@ -60,7 +60,7 @@ final class FsControlRequestHandler {
             case "time" -> answer(files.setTime(path(first), Long.parseLong(second)), first);
             case "sync" -> sync();
             case "accept-stale" -> overrule(Writing::acceptStaleFiles);
-            case "waive-witness" -> overrule(Writing::waiveWitness);
+            case "mark-forced" -> overrule(Writing::markQuorumForced);
             case "log" ->
                 text(view -> view.status().clusterLogText(Integer.parseInt(first), SurrogateEscape.encode(second)));
             case "history" -> history(files.follow(path(first)));

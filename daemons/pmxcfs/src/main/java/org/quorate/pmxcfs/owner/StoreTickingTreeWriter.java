@@ -57,8 +57,8 @@ public final class StoreTickingTreeWriter implements Writing {
     }
 
     @Override
-    public boolean waiveWitness() {
-        return writing.waiveWitness();
+    public boolean markQuorumForced() {
+        return writing.markQuorumForced();
     }
 
     @Override

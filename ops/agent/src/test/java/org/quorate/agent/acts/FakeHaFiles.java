@@ -110,7 +110,7 @@ final class FakeHaFiles implements ClusterFileSystem, PmxcfsControl {
     }
 
     @Override
-    public boolean waiveWitness() {
+    public boolean markQuorumForced() {
         return false;
     }
 

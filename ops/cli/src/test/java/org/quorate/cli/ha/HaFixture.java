@@ -265,7 +265,7 @@ public final class HaFixture {
             }
 
             @Override
-            public boolean waiveWitness() {
+            public boolean markQuorumForced() {
                 return false;
             }
 

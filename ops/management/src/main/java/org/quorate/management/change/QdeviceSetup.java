@@ -349,15 +349,15 @@ public final class QdeviceSetup {
         if (own.totalVotes() < own.quorum()) {
             corosyncControl.setVotes(own.nodeId(), own.votes() + own.quorum() - own.totalVotes());
         }
-        // One of two nodes tells qnetd before it writes alone, which only a QDevice that casts its vote passes on.
-        if (!own.flags().contains(VoteInfo.Flag.DEVICE_CAST_VOTE)
-                && conf.nodes().size() == 2
-                && !corosyncControl.absent(conf).isEmpty()
-                && managedHost.time().waitUntil(managedHost.ringSeconds(), etcPve::isQuorate)) {
-            // A pmxcfs that never agrees is one without a witness.
-            boolean _ = managedHost.time().waitUntil(EXCHANGE_SECONDS, managedHost.pmxcfs()::waiveWitness);
-        }
-        if (!giveUpFilesOfAbsentNodes()) {
+        List<NodelistEntry> absent = corosyncControl.absent(conf);
+        boolean isLone = !absent.isEmpty() && absent.size() == conf.nodes().size() - 1;
+        // pmxcfs cannot tell raised votes from real ones. If it never agrees, it is Proxmox's or of an older release.
+        if (isLone
+                && !own.flags().contains(VoteInfo.Flag.DEVICE_CAST_VOTE)
+                && managedHost.time().waitUntil(managedHost.ringSeconds(), etcPve::isQuorate)
+                && managedHost.time().waitUntil(EXCHANGE_SECONDS, managedHost.pmxcfs()::markQuorumForced)) {
+            warnOfNewerFiles(NodelistEntry.names(absent));
+        } else if (!giveUpFilesOfAbsentNodes()) {
             etcPve.requireCurrentFiles();
         }
         etcPve.awaitWritable();
@@ -380,10 +380,13 @@ public final class QdeviceSetup {
         List<PmxcfsControl.AwaitedNode> awaited = pmxcfs.awaitedNodes();
         List<Integer> running = corosyncControl.members();
         if (awaited.stream().noneMatch(node -> running.contains((int) node.id())) && pmxcfs.acceptStaleFiles()) {
-            operator.warn(
-                    "going on without " + StaleFiles.names(awaited) + ", which may have newer files in " + EtcPve.ROOT);
+            warnOfNewerFiles(StaleFiles.names(awaited));
             return true;
         }
         return false;
+    }
+
+    private void warnOfNewerFiles(String nodes) {
+        operator.warn("going on without " + nodes + ", which may have newer files in " + EtcPve.ROOT);
     }
 }

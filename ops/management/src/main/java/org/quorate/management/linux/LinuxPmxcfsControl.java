@@ -133,8 +133,8 @@ public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
     }
 
     @Override
-    public boolean waiveWitness() throws IOException {
-        return within(CHANGE_SECONDS, () -> ask("waive-witness").equals(Optional.of("true")));
+    public boolean markQuorumForced() throws IOException {
+        return within(CHANGE_SECONDS, () -> ask("mark-forced").equals(Optional.of("true")));
     }
 
     /** Returns the answer, or nothing if the pmxcfs is Proxmox's or does not know the request. */

@@ -60,9 +60,10 @@ public interface PmxcfsControl {
     boolean acceptStaleFiles() throws IOException;
 
     /**
-     * Lets this node write although qnetd cannot record that, until it loses quorum or meets another node.
+     * Treats this node's quorum like one by lowered expected votes, until it loses quorum or meets another node. It then waits
+     * neither for the witness nor for newer files, and its changes yield to those of a real quorum.
      *
-     * @return false if the node is not alone and quorate, or if its pmxcfs knows no witness
+     * @return false if the node is not alone and quorate, or if its pmxcfs does not know the request
      */
-    boolean waiveWitness() throws IOException;
+    boolean markQuorumForced() throws IOException;
 }

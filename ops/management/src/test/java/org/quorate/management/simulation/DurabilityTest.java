@@ -172,7 +172,7 @@ class DurabilityTest {
         cluster.formRings();
         cluster.idle();
         cluster.node("a").pmxcfs.awaitsWitness = true;
-        assertRun(cluster, removeDevice("others-are-off", "1"), true, "Removed Qdevice");
+        assertRun(cluster, removeDevice("others-are-off", "1"), true, "going on without b, which", "Removed Qdevice");
     }
 
     @ParameterizedTest

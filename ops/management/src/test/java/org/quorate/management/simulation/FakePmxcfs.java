@@ -76,8 +76,11 @@ final class FakePmxcfs implements PmxcfsControl {
     }
 
     @Override
-    public boolean waiveWitness() {
-        awaitsWitness &= !isWritable();
+    public boolean markQuorumForced() {
+        if (isWritable()) {
+            awaitsWitness = false;
+            awaited = List.of();
+        }
         return isWritable();
     }
 
