@@ -21,8 +21,8 @@
 - name: Create the cluster
   ansible.builtin.command: pvecm create {{ quorate_cluster_name }} {{ _quorate_link_options }}
   when: >-
-    (_quorate_members | length == 0 and _quorate_unseen | length == 0 and inventory_hostname == quorate_nodes[0])
-    or _quorate_is_half_created | bool
+    _quorate_unseen | length == 0
+    and ((_quorate_members | length == 0 and inventory_hostname == quorate_nodes[0]) or _quorate_is_half_created | bool)
   vars:
     # The same command finishes one that was interrupted between writing corosync.conf and starting corosync.
     _quorate_is_half_created: >-

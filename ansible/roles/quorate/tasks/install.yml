@@ -25,12 +25,25 @@
 
 # The module apt cannot update one source strictly, and needs python3-apt, which a minimal Debian lacks. Without --error-on=any, apt only
 # warns about a bad signature if it has an older index.
-- name: Fetch and verify the repository's index  # noqa: command-instead-of-module
-  ansible.builtin.command: >-
-    apt-get -q update --error-on=any --no-list-cleanup
-    -o Dir::Etc::SourceList=/etc/apt/sources.list.d/quorate.list -o Dir::Etc::SourceParts=-
+- name: Verify a new source
   when: _quorate_self.package != 'installed' or _quorate_key is changed or _quorate_source is changed
-  changed_when: true
+  block:
+    - name: Fetch and verify the repository's index  # noqa: command-instead-of-module
+      ansible.builtin.command: >-
+        apt-get -q update --error-on=any --no-list-cleanup
+        -o Dir::Etc::SourceList=/etc/apt/sources.list.d/quorate.list -o Dir::Etc::SourceParts=-
+      changed_when: true
+      register: _quorate_index
+  rescue:
+    # The next run would otherwise find the source unchanged, and accept it without a check.
+    - name: Remove the repository again
+      ansible.builtin.file:
+        path: /etc/apt/sources.list.d/quorate.list
+        state: absent
+
+    - name: Refuse the repository
+      ansible.builtin.fail:
+        msg: "apt cannot verify the repository. Check quorate_repository_url and quorate_repository_key. {{ _quorate_index.stderr }}"
 
 # An installed package is never touched, because an upgrade restarts the daemons.
 - name: Install the package where it is missing

@@ -82,7 +82,7 @@
           reach, and not to 127.0.1.1. Correct /etc/hosts there.
       when: _quorate_found | length > 0
       vars:
-        _quorate_found: "{{ _quorate_standalone | selectattr('host', 'in', ansible_play_batch) | rejectattr('resolves') | list }}"
+        _quorate_found: "{{ _quorate_standalone | selectattr('host', 'in', ansible_play_hosts_all) | rejectattr('resolves') | list }}"
 
 - name: Refuse what could create a second cluster
   run_once: true

@@ -174,6 +174,11 @@ class AnsibleRoleTest extends BootedMachinesTestBase {
         ansible.publish("newer", emptyPackage("quorate", directory.resolve("newer.deb")));
         String running = "dpkg-query -W quorate; systemctl show -p InvocationID corosync pve-cluster";
         String before = one.output(running);
+        for (int run = 0; run < 2; run++) {
+            assertThat(ansible.refused("-e", "quorate_repository_url=" + ansible.url("newer")))
+                    .as("a repository with another key")
+                    .contains("NO_PUBKEY");
+        }
         ansible.play(
                 "-e",
                 "quorate_repository_url=" + ansible.url("newer"),
