@@ -45,14 +45,19 @@ class ReleaseScriptTest {
         assertThat(project.output(RELEASE))
                 .containsSubsequence("all 3 shards", "--test LatestRelease", name, "--test Arm64", "v1.2.3");
 
-        // A user has only the published key.
-        assertThat(project.output("""
-                        set -e; gpg --dearmor <dist/*/quorate.asc >../trusted.gpg; key=$PWD/../trusted.gpg; cd dist/quorate-1.2.3
-                        gpgv --keyring $key SHA256SUMS.asc SHA256SUMS; sha256sum --check SHA256SUMS
-                        gpgv --keyring $key --output - InRelease | cmp - Release; cat Packages"""))
+        // A user has only the published key, and the manual's command.
+        String verify = "cd dist/quorate-1.2.3 && eval \"$(grep -A 1 '^    key=' \"$SOURCES/docs/reference/package.md\""
+                + " | sed 's|/etc/apt/keyrings/||; s|mktemp|& -p ..|')\"";
+        assertThat(project.output(
+                        verify + " && gpgv --keyring $key --output - InRelease | cmp - Release && cat Packages"))
                 .contains(name + "_amd64.deb: OK", name + "_arm64.deb: OK", name + "_arm64.cdx.json: OK")
                 .contains("quorate-1.2.3-source.tar.gz: OK", "Filename: ./" + name + "_amd64.deb")
                 .contains("Filename: ./" + name + "_arm64.deb");
+        assertThat(project.output(
+                        "mkdir ../copy && cp -r dist ../copy && cd ../copy && sed -i 1d dist/*/SHA256SUMS && " + verify,
+                        1))
+                .contains("BAD signature")
+                .doesNotContain(": OK");
         assertThat(project.output("git verify-tag --verbose $(git describe --exact-match)"))
                 .contains(project.output("cat dist/*/SHA256SUMS"));
         assertEveryComponentHasTheHashOfItsFile();
