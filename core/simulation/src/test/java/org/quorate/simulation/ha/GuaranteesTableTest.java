@@ -225,6 +225,25 @@ final class GuaranteesTableTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"THREE_OR_MORE, true", "VIRTUAL_MACHINES, false"})
+    @Tag("soak")
+    void inAnEvenSplitOnlyLeasesKeepServicesRunning(Cluster cluster, boolean keepRunning) {
+        TableScenario scenario = new TableScenario(cluster, Fault.PARTITION, 0, 0);
+        ObservedCluster.with(scenario.setup().replace("nodes 3", "nodes 4"), observed -> {
+            scenario.calmDown(observed);
+            TableScenario.split(observed, observed.ha().machines().subList(0, 2));
+            observed.runFor(400_000);
+
+            assertThat(observed.ha().machines()).noneMatch(HaMachine::hasQuorum);
+            assertThat(runsAnyService(observed)).isEqualTo(keepRunning);
+            assertThat(observed.ha().services()).allMatch(each -> (each.interruptions() == 0) == keepRunning);
+            assertThat(observed.repair(300)).isEqualTo(Writes.SURVIVE);
+            assertThat(observed.ha().services()).allMatch(each -> each.nodeId().isPresent());
+            return observed;
+        });
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "THREE_OR_MORE, 45, SURVIVE",
         "QDEVICE, 45, SURVIVE",
