@@ -211,6 +211,28 @@ class WitnessMachinesTest extends HaLeaseTestBase {
     }
 
     @Test
+    @MachineTestStep(from = "witnessed")
+    @Order(4)
+    void aMistakenRemovalOfTheQdeviceYieldsToThePeerAndCanBeRepaired() throws IOException {
+        one.unplug();
+        put(two, "real");
+        one.await("! corosync-quorumtool -s");
+        one.output(
+                "pvecm qdevice remove --others-are-off && for n in $(seq 20); do touch /etc/pve/forced$n; done; sync /etc/pve/.version");
+
+        one.pullThePlug();
+        one.plug();
+        one.bootAgain();
+        one.await("test -e /etc/pve/real");
+        one.output("quorate fs conflicts --restore");
+        two.await("test -e /etc/pve/forced20");
+
+        one.output("pvecm qdevice remove");
+        one.output("pvecm qdevice setup --invite " + three.output("quorate qnetd invite testcluster"));
+        awaitWitness();
+    }
+
+    @Test
     @MachineTestStep(from = "oldCluster")
     @Order(5)
     void qnetdIsUpgradedFirstAndDowngradedFirst() throws IOException {

@@ -55,8 +55,8 @@ public interface Writing {
     }
 
     /**
-     * Treats this node's quorum like one by lowered expected votes, until it loses quorum or meets another node. Returns false, and
-     * changes nothing, unless the node is alone and quorate.
+     * Treats this node's quorum, or one that it gains within 10 s, like one by lowered expected votes, until it loses quorum or meets
+     * another node. Returns false, and changes nothing, unless the node is alone.
      */
     default boolean markQuorumForced() {
         return false;

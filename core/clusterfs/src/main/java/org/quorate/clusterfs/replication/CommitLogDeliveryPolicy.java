@@ -48,6 +48,9 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
      */
     private static final int LONGEST_DORMANT_TICKS = 600;
 
+    /** For how many ticks a member expects the quorum that an operator is about to force. */
+    private static final int FORCING_TICKS = 10;
+
     private enum Phase {
         /** This member is in an exchange, or out of the group. */
         EXCHANGE,
@@ -107,6 +110,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     /** See {@link #markQuorumForced}. */
     private boolean isQuorumForced;
 
+    private int forcingTicks;
+
     /** Whether this member has promised the term of the current round. */
     private boolean isPromised;
 
@@ -145,22 +150,31 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     }
 
     /**
-     * Counts the quorum of a member that is alone as forced, until it loses quorum or meets another member. An operator has given A
-     * the QDevice's votes in order to remove it, and corosync's count does not show that. With a real quorum's authority, A would
-     * wait forever for a lost qnetd. And if B is only cut off, A's changes could replace those that B makes with the QDevice's vote.
+     * Counts the quorum of a member that is alone as forced, until it loses quorum or meets another member. An operator gives A the
+     * QDevice's votes in order to remove it, and corosync's count does not show that. With a real quorum's authority, A would wait
+     * forever for a lost qnetd. And if B is only cut off, A's changes could replace those that B makes with the QDevice's vote. A
+     * applies its pending changes as soon as it has quorum, so the mark also holds for a quorum that follows shortly.
      *
-     * @return whether the member is alone and quorate, without which nothing changes
+     * @return whether the member is alone, without which nothing changes
      */
     boolean markQuorumForced() {
-        if (!machine.members().isAlone() || !quorum.isQuorate()) {
+        if (!machine.members().isAlone()) {
             return false;
         }
+        if (!isQuorumForced) {
+            machine.log(
+                    Level.WARNING, "an operator forces quorum; this node's changes yield to those of a real quorum");
+        }
         isQuorumForced = true;
-        machine.log(
-                Level.WARNING, "an operator has forced quorum; this node's changes yield to those of a real quorum");
+        forcingTicks = FORCING_TICKS;
         followWitness();
         restartIfAuthorityChanged();
         return true;
+    }
+
+    /** The operator has judged one partition, and not a later one. */
+    private void endForcedQuorumIfLost() {
+        isQuorumForced &= quorum.isQuorate() || forcingTicks > 0;
     }
 
     /** Starts a sync for which nobody waits. The store reports a failure itself. */
@@ -300,7 +314,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     public void membersChanged() {
         isUnmixed = false;
         dormantTicks = 0;
-        isQuorumForced = false;
+        isQuorumForced &= machine.members().isAlone();
         beginRound(List.of(), 0);
     }
 
@@ -690,8 +704,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             // the same afterwards, so nothing else would start the exchange in which A finds that it must wait.
             announced = WriteAuthority.NONE;
         }
-        // The operator has judged one partition, and not a later one.
-        isQuorumForced &= quorum.isQuorate();
+        endForcedQuorumIfLost();
         rings.quorumChanged();
         if (phase == Phase.TERM && !machine.mode().isOut()) {
             committer.repeatAck();
@@ -739,6 +752,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     @Override
     public void tick() {
+        forcingTicks = Math.max(0, forcingTicks - 1);
+        endForcedQuorumIfLost();
         if (machine.mode().isOut()) {
             return;
         }

@@ -388,7 +388,7 @@ class WitnessTest extends SteppedGroupTestBase {
         assertThat(a.writing.markQuorumForced()).isTrue();
         group.pass(1);
         assertThat(results).containsExactly(Result.OK);
-        assertThat(a.lines).anyMatch(line -> line.contains("an operator has forced quorum"));
+        assertThat(a.lines).anyMatch(line -> line.contains("an operator forces quorum"));
 
         witness.isReachable = true;
         witness.isHanging = false;
@@ -406,6 +406,7 @@ class WitnessTest extends SteppedGroupTestBase {
             together();
         } else {
             form(false, a);
+            group.pass(10);
         }
 
         witness.isReachable = false;
@@ -419,16 +420,19 @@ class WitnessTest extends SteppedGroupTestBase {
     void onlyANodeThatIsAloneCanHaveAForcedQuorum() {
         assertThat(a.writing.markQuorumForced()).isFalse();
         form(false, a);
-        assertThat(a.writing.markQuorumForced()).isFalse();
+        assertThat(a.writing.markQuorumForced()).isTrue();
     }
 
     @Test
     void manyChangesWithAForcedQuorumYieldToOneByTheNodeThatHasTheVote() {
         formWithDevice(b);
         assertWrites(b, "real");
-        formWithDevice(a);
+        // The mark comes before the votes, so that it covers the first change.
+        witness.isReachable = false;
+        form(false, a);
         assertThat(a.writing.markQuorumForced()).isTrue();
-        group.pass(1);
+        group.pass(2);
+        formWithDevice(a);
         for (String name : List.of("forced1", "forced2", "forced3")) {
             assertWrites(a, name);
         }

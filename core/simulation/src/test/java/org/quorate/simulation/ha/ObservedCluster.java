@@ -257,11 +257,11 @@ final class ObservedCluster {
         boolean hasDevice = ha.devices().isPresent();
         take("expect 1 on " + id);
         if (hasDevice) {
+            await("pmxcfs is alone", lone.files()::markQuorumForced);
             hasRaisedVotes = true;
             lone.node().input(running -> {
                 var _ = running.setVotes(lone.node().clockNanos(), id, 2);
             });
-            await("pmxcfs has learned of the quorum", lone.files()::markQuorumForced);
         }
         await(
                 "the node takes writes",

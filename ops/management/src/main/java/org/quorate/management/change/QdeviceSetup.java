@@ -346,21 +346,29 @@ public final class QdeviceSetup {
      */
     private void standInForDevice() throws IOException {
         VoteInfo own = corosyncControl.votes();
+        List<NodelistEntry> absent = corosyncControl.absent(conf);
+        // pmxcfs cannot tell raised votes from real ones, and must know before it applies a change with them.
+        boolean isForced = !absent.isEmpty()
+                && absent.size() == conf.nodes().size() - 1
+                && !own.flags().contains(VoteInfo.Flag.DEVICE_CAST_VOTE)
+                && markQuorumForced();
         if (own.totalVotes() < own.quorum()) {
             corosyncControl.setVotes(own.nodeId(), own.votes() + own.quorum() - own.totalVotes());
         }
-        List<NodelistEntry> absent = corosyncControl.absent(conf);
-        boolean isLone = !absent.isEmpty() && absent.size() == conf.nodes().size() - 1;
-        // pmxcfs cannot tell raised votes from real ones. If it never agrees, it is Proxmox's or of an older release.
-        if (isLone
-                && !own.flags().contains(VoteInfo.Flag.DEVICE_CAST_VOTE)
+        // The first mark expires if corosync is slow.
+        if (isForced
                 && managedHost.time().waitUntil(managedHost.ringSeconds(), etcPve::isQuorate)
-                && managedHost.time().waitUntil(EXCHANGE_SECONDS, managedHost.pmxcfs()::markQuorumForced)) {
+                && markQuorumForced()) {
             warnOfNewerFiles(NodelistEntry.names(absent));
         } else if (!giveUpFilesOfAbsentNodes()) {
             etcPve.requireCurrentFiles();
         }
         etcPve.awaitWritable();
+    }
+
+    /** A pmxcfs that never agrees is Proxmox's, or of an older release. */
+    private boolean markQuorumForced() throws IOException {
+        return managedHost.time().waitUntil(EXCHANGE_SECONDS, managedHost.pmxcfs()::markQuorumForced);
     }
 
     /**

@@ -60,10 +60,10 @@ public interface PmxcfsControl {
     boolean acceptStaleFiles() throws IOException;
 
     /**
-     * Treats this node's quorum like one by lowered expected votes, until it loses quorum or meets another node. It then waits
-     * neither for the witness nor for newer files, and its changes yield to those of a real quorum.
+     * Treats this node's quorum, or one that it gains within 10 s, like one by lowered expected votes, until it loses quorum or meets
+     * another node. It then waits neither for the witness nor for newer files, and its changes yield to those of a real quorum.
      *
-     * @return false if the node is not alone and quorate, or if its pmxcfs does not know the request
+     * @return false if the node is not alone, or if its pmxcfs does not know the request
      */
     boolean markQuorumForced() throws IOException;
 }

@@ -77,11 +77,9 @@ final class FakePmxcfs implements PmxcfsControl {
 
     @Override
     public boolean markQuorumForced() {
-        if (isWritable()) {
-            awaitsWitness = false;
-            awaited = List.of();
-        }
-        return isWritable();
+        awaitsWitness = false;
+        awaited = List.of();
+        return true;
     }
 
     boolean isMounted() {
