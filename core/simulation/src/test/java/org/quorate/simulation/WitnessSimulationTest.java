@@ -128,6 +128,12 @@ class WitnessSimulationTest {
         FailingSeedSearch.assertSeedPasses(79_601_602, RunKind.WITNESS);
     }
 
+    /** Node 1's hanging disk has forgotten the join of node 2, but has kept two changes that node 2 has lost. qnetd is no witness. */
+    @Test
+    void aForgottenJoinIsRecognizedAfterAnUnsyncedTail() throws InterruptedException {
+        FailingSeedSearch.assertSeedPasses(896_854_163, RunKind.WITNESS);
+    }
+
     /** corosync exits before pmxcfs has read of the loss of the QDevice's vote. */
     @ParameterizedTest
     @ValueSource(longs = {79_601_316, 79_700_755})

@@ -277,6 +277,10 @@ final class SingleHistory {
     boolean mayLoseSyncedWrites(TreeRevision winner, TreeRevision synced) {
         TreeRevision common = winner.commonWith(synced);
         Commit last = commits.get(synced);
+        // The forgetful node's branch may begin with an unsynced tail from before its power loss, which has no cause.
+        if (last != null && last.origin().causes().contains(StaleWriteCause.FORGOTTEN_JOIN)) {
+            return true;
+        }
         // If one of two nodes has booted alone, the other may begin with an unsynced tail, and have such a cause only
         // after it.
         return Stream.concat(
