@@ -43,13 +43,22 @@ public final class MembershipChanges {
         });
     }
 
-    /** Removes a node from corosync.conf. Its machine keeps running. */
+    /**
+     * Removes a node from corosync.conf. Its machine keeps running. The operator ends the units there that HA does not manage, because
+     * no master can ask a machine outside the cluster about a unit that is added later.
+     */
     public void remove(HaMachine machine, boolean isByHand) {
         change(() -> {
-            if (mayChange(machine, isByHand) && edit(conf -> conf.without(machine.nodeId())) && !isByHand) {
-                all.schedule(0, machine.node()::shutDown);
+            if (mayChange(machine, isByHand) && edit(conf -> conf.without(machine.nodeId()))) {
+                all.schedule(0, isByHand ? () -> endUnmanagedUnits(machine) : machine.node()::shutDown);
             }
         });
+    }
+
+    private void endUnmanagedUnits(HaMachine machine) {
+        all.services().stream()
+                .filter(each -> !each.isGuest() && !operator.wantsManaged(each))
+                .forEach(each -> each.endOn(machine, "is stopped by hand"));
     }
 
     /** Appends an {@code x} to the name of a node, moves its files, and restarts its file system and its managers. */

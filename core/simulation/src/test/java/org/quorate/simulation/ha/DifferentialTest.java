@@ -1,11 +1,13 @@
 package org.quorate.simulation.ha;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -248,6 +250,40 @@ final class DifferentialTest {
                 at 107898ms files 3 started
                 duration 130s
                 """).exception()).isEmpty();
+    }
+
+    /** The nodes cannot see whether a removed machine runs a unit, so no master can avoid a second instance without waiting forever. */
+    @Test
+    void aUnitOnARemovedMachineMakesNoDifferenceToTheCluster() {
+        assertThat(afterAddingAUnit(true)).isEqualTo(afterAddingAUnit(false));
+    }
+
+    /** Returns the moment at which the cluster starts the unit, and the status that its master has written by then. */
+    private static List<Object> afterAddingAUnit(boolean runsOnRemovedMachine) {
+        String setup = """
+                nodes 3
+                totem config_version: 1
+                ha leases
+                service vm:101 on 1
+                service systemd:web.service on 3 unmanaged
+                """;
+        return ObservedCluster.with(setup, observed -> {
+            ModelService unit = observed.ha().service("systemd:web.service");
+            observed.ha().beReference();
+            observed.runFor(45_000);
+            observed.take("delnode 3 by-hand");
+            observed.runFor(30_000);
+            assertThat(unit.nodeId()).as("the operator has ended it").isEmpty();
+            if (runsOnRemovedMachine) {
+                unit.startOn(observed.ha().machine(3));
+            }
+
+            observed.take("service systemd:web.service managed");
+            observed.await("a node starts the unit", () -> unit.nodeId().orElse(3) != 3);
+            assertThat(observed.hasRunTwice()).isEqualTo(runsOnRemovedMachine);
+            return List.of(
+                    unit.changedNanos(), requireNonNull(observed.ha().machine(1).peek("ha/manager_status")));
+        });
     }
 
     private static long restartNanos(HaSimulation run) {
