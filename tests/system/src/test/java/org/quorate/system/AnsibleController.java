@@ -31,13 +31,11 @@ final class AnsibleController implements Closeable {
             http.server.ThreadingHTTPServer(("", 80), Handler).serve_forever()
             """;
 
-    private final MachinePool pool;
     private final TestNetworkNamespace network;
     private final Path directory;
     private final Process server;
 
     AnsibleController(MachinePool pool, Path directory) throws IOException {
-        this.pool = pool;
         this.directory = directory;
         network = pool.addClient();
         shell("mkdir -m 700 sockets www; ssh-keygen -q -t ed25519 -N '' -f id");
