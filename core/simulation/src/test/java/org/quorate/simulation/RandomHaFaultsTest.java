@@ -51,6 +51,12 @@ final class RandomHaFaultsTest {
         }
     }
 
+    /** A node boots while the lease port is closed, and its LRM used to notice the others' reports only a round later. */
+    @Test
+    void aNodeThatBootsWithoutHeartbeatsStartsItsGuestsInTime() throws InterruptedException {
+        FailingSeedSearch.assertSeedPasses(83_567_891, RunKind.DIFFERENTIAL);
+    }
+
     /** A running node was removed from the nodelist by hand, and its fence device switched it off without the usual delay. */
     @Test
     void aNodeThatIsRemovedByHandGetsTheFenceDelay() throws InterruptedException {

@@ -265,7 +265,7 @@ public final class Lrm implements LrmDaemon {
         if (queue.poll() || hadNews) {
             scheduler.expectAnswer();
         }
-        if (isDraining() || lease.isContained() || queue.guestOrder().isUnderWay()) {
+        if (isDraining() || lease.isContained() || queue.guestOrder().isUnderWay() || gate.expectsReport()) {
             scheduler.shortenRounds();
         }
         return exit instanceof Exit.Running || isDraining()

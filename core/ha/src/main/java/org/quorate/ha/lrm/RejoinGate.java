@@ -96,6 +96,12 @@ final class RejoinGate {
         return known && awaited.isEmpty();
     }
 
+    /** Returns whether the gate waits for a node whose LRM, if it works, is about to report. */
+    boolean expectsReport() {
+        long since = env.clock().monotonicMillis() - CHECKS * HaTimes.ROUND;
+        return awaited.values().stream().anyMatch(peer -> peer.sinceMillis > since);
+    }
+
     /**
      * Looks at the other nodes. The LRM calls this in each round in which it has quorum, and before it begins jobs.
      *
