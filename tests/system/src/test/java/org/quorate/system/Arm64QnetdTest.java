@@ -28,6 +28,8 @@ class Arm64QnetdTest extends BootedMachinesTestBase {
         machine.output("mkdir %1$s && mount -t binfmt_misc none %1$s".formatted(HANDLERS));
         machine.output("sed 's/^:[^:]*/:%s/' /usr/share/qemu/binfmt.d/qemu-aarch64.conf >%s/register"
                 .formatted(name, HANDLERS));
+        // By default, qemu lacks the signal 62, with which the JDK wakes a thread whose socket it closes.
+        machine.output("systemctl set-environment 'QEMU_RTSIG_MAP=32 36 8,60 44 5'");
         room.attach(() -> machine.output("echo -1 >" + HANDLERS + '/' + name));
     }
 
@@ -58,6 +60,7 @@ class Arm64QnetdTest extends BootedMachinesTestBase {
         assertThat(one.run("timeout 5 touch /etc/pve/refused").succeeded()).isFalse();
         two.bootAgain();
         one.await("cat /etc/pve/newest && " + BOTH_VOTE + " && " + IS_WITNESS);
-        assertThat(three.output("journalctl -q -u corosync-qnetd")).doesNotContain("Exception", "\tat ");
+        assertThat(three.output("journalctl -q -u corosync-qnetd"))
+                .doesNotContain("Exception", "\tat ", "Failed with result");
     }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.quorate.qdevice.QnetConnection;
@@ -71,7 +72,7 @@ public final class QnetTcpConnection implements QnetConnection {
                 Thread.startVirtualThread(() -> read(socket));
                 write(socket);
             } catch (IOException | InterruptedException e) {
-                end(QdeviceDaemonLog.reason(e));
+                end(describe(e));
             } finally {
                 secured.cancel(false);
             }
@@ -107,10 +108,21 @@ public final class QnetTcpConnection implements QnetConnection {
         } catch (EOFException | CancellationException over) {
             end("");
         } catch (IOException e) {
-            // If TLS began with bytes that were read ahead, the JDK closes the socket at the end of the stream,
-            // and then fails to shut its input down.
-            end(e.getCause() instanceof ClosedChannelException ? "" : QdeviceDaemonLog.reason(e));
+            end(describe(e));
         }
+    }
+
+    /** Returns the reason for the end of the connection, or an empty string if the peer has merely closed it. */
+    private static String describe(Exception failure) {
+        // TLS wraps an error of the socket, and names only the method that has met it.
+        Exception actual = failure.getClass() == SSLException.class && failure.getCause() instanceof IOException cause
+                ? cause
+                : failure;
+        // If TLS began with bytes that were read ahead, the JDK closes the socket at the end of the stream, and then
+        // fails to use it.
+        return actual instanceof ClosedChannelException || actual.getCause() instanceof ClosedChannelException
+                ? ""
+                : QdeviceDaemonLog.reason(actual);
     }
 
     private boolean deliver(byte[] message) {
