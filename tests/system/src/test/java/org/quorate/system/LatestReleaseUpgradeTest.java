@@ -39,7 +39,7 @@ class LatestReleaseUpgradeTest extends HaLeaseTestBase {
         ReleaseDirectory.provide(room, MachinePool::debianPackage);
         List<String> before = instances();
 
-        UpgradeUnderWrites.run(room, this::upgrade);
+        UpgradeUnderWrites.run(room, true, this::upgrade);
 
         assertThat(instances()).isEqualTo(before);
         assertNothingWasContained();

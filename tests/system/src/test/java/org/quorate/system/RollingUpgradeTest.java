@@ -22,6 +22,6 @@ class RollingUpgradeTest extends BootedMachinesTestBase {
     @Test
     @MachineTestStep(from = "oldCluster")
     void noWriteFailsOrIsLostAndNoOtherNodeLosesQuorum() {
-        UpgradeUnderWrites.run(room, node -> node.output("apt-get -y install /media/quorate.deb"));
+        UpgradeUnderWrites.run(room, false, node -> node.output("apt-get -y install /media/quorate.deb"));
     }
 }

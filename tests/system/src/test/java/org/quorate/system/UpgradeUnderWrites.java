@@ -12,9 +12,20 @@ final class UpgradeUnderWrites {
 
     private UpgradeUnderWrites() {}
 
-    /** Asserts that no write fails or is lost, and that no other node loses quorum. */
-    static void run(MachinePool room, Consumer<BootedMachine> upgrade) {
-        room.all().forEach(node -> upgradeOne(room, node, upgrade));
+    /**
+     * Asserts that no write fails or is lost, and that no other node loses quorum.
+     *
+     * @param provesFacts whether the old release proves the authkey to the doctor
+     */
+    static void run(MachinePool room, boolean provesFacts, Consumer<BootedMachine> upgrade) {
+        int old = room.all().size();
+        for (BootedMachine node : room.all()) {
+            upgradeOne(room, node, upgrade);
+            old--;
+            node.await(
+                    "setpriv --reuid nobody quorate doctor --cluster >/tmp/doctor; grep 'on 3 of 3 nodes' /tmp/doctor"
+                            + " && [ $(grep -c genuine /tmp/doctor) = " + (provesFacts ? 0 : old) + " ]");
+        }
         room.machine(2).output("pvecm updatecerts && ssh -o BatchMode=yes 10.77.1.3 true");
         // An old certificate may name only the first address, and the service checks that once a minute.
         room.machine(1)
@@ -37,9 +48,6 @@ final class UpgradeUnderWrites {
             InteropTest.note("  " + other + " has appended " + last + " lines during the upgrade of " + upgraded);
         }
         assertThat(others.stream().map(other -> other.output(LOSSES))).isEqualTo(losses);
-        // The nodes of both releases answer, and prove who they are.
-        upgraded.await(
-                "setpriv --reuid nobody quorate doctor --cluster >/tmp/doctor; grep 'on 3 of 3 nodes' /tmp/doctor && ! grep genuine /tmp/doctor");
     }
 
     private static String file(BootedMachine upgraded, BootedMachine writer) {
