@@ -199,6 +199,8 @@ class OldCpuTest extends InteropTest {
         programsRun.add("dlm-obstacle");
         machine.output("/usr/lib/quorate/bin/hold-corosync configure");
         programsRun.add("hold-corosync");
+        machine.output("/usr/lib/quorate/bin/proving-node configure");
+        programsRun.add("proving-node");
         TOOLS.entrySet().parallelStream().forEach(tool -> run(machine, tool.getKey(), tool.getValue()));
     }
 
