@@ -43,7 +43,8 @@ class MissingFactsTest {
             "QR-NODE-008",
             "QR-NODE-011",
             "QR-SVC-001",
-            "QR-SVC-002");
+            "QR-SVC-002",
+            "QR-SVC-024");
 
     /** These only repeat a fact that is left: the age of a process, a failed query, or the votes. */
     private static final Set<String> RESTATEMENTS =
