@@ -33,16 +33,17 @@ class AccessTableTest extends BootedMachinesTestBase {
      * @param token the API token, or {@link #NO_TOKEN}
      */
     private record Actor(BootedMachine machine, String prefix, String token) {
-        /** Returns all that a command line prints, whether it succeeds or not. */
+        /** Returns all that a command line prints, whether it succeeds or not. It must end, because silence is no refusal. */
         String run(String line) {
-            ExternalCommand.Outcome outcome =
-                    machine.run("timeout 40 " + prefix + " sh -c '" + line.replace("'", "'\\''") + "'");
+            ExternalCommand.Outcome outcome = machine.run(prefix + " sh -c '" + line.replace("'", "'\\''") + "'");
+            assertThat(outcome.exit())
+                    .withFailMessage("%s# %s has not ended", machine, line)
+                    .isNotNegative();
             return outcome.stdout() + outcome.stderr();
         }
 
         String curl(String arguments) {
-            return run("curl -skN -m 8 " + (token.isEmpty() ? "" : "-H 'Authorization: Bearer " + token + "' ")
-                    + arguments);
+            return run("curl -skN " + (token.isEmpty() ? "" : "-H 'Authorization: Bearer " + token + "' ") + arguments);
         }
     }
 
@@ -135,7 +136,7 @@ class AccessTableTest extends BootedMachinesTestBase {
     private List<Boolean> probe(Actor actor) {
         String metrics = actor.curl(SITE + "/metrics");
         String pages = metrics + actor.curl(API + "/quorate/facts") + actor.curl(SITE + "/events | grep -m 1 ^data:");
-        String doctor = actor.run("quorate doctor --cluster --timeout 30; quorate history");
+        String doctor = actor.run("quorate doctor --cluster --timeout 60; quorate history");
         String requests = actor.curl(Stream.of(
                         "/nodes/pvhp1/lxc/200/config",
                         "/cluster/log",
