@@ -38,6 +38,16 @@ class DiskWearTest extends InteropTest {
     /** By default the kernel writes back a file 30 to 35 s after it became dirty. */
     private static final Duration WRITEBACK = Duration.ofSeconds(30);
 
+    /**
+     * POSIX_FADV_DONTNEED starts the writeback of a file's dirty pages. One process does it for all files, because the
+     * kernel writes them in one pass: a journal commit between two of them would cost up to four more blocks.
+     */
+    private static final String START_WRITEBACK = """
+            import os, sys
+            for file in [os.open(path, os.O_RDONLY) for path in sys.argv[1:]]:
+                os.posix_fadvise(file, 0, 0, os.POSIX_FADV_DONTNEED)
+            """;
+
     /** The node whose disk does not journal each change of an mtime. The others have the default options. */
     private static final int LAZYTIME = 3;
 
@@ -118,19 +128,16 @@ class DiskWearTest extends InteropTest {
      */
     private static void writeBack(FilesCluster cluster) throws IOException {
         for (ClusterNode node : cluster.ring().nodes()) {
+            List<String> command = new ArrayList<>(List.of("python3", "-c", START_WRITEBACK));
             try (Stream<Path> all = Files.walk(node.disk().root())) {
                 // SQLite syncs the database, and opening it would make pmxcfs update it.
                 all.filter(file -> Files.isRegularFile(file)
                                 && !file.getFileName().toString().startsWith("config.db"))
-                        .forEach(DiskWearTest::writeBack);
+                        .forEach(file -> command.add(file.toString()));
             }
-            writeBack(node.disk().device());
+            command.add(node.disk().device().toString());
+            execute(command.toArray(String[]::new));
         }
-    }
-
-    /** POSIX_FADV_DONTNEED starts the writeback of a file's dirty pages. */
-    private static void writeBack(Path file) {
-        execute("dd", "if=" + file, "iflag=nocache", "count=0");
     }
 
     private static List<LoopDisk.Counters> counters(FilesCluster cluster) {
