@@ -112,7 +112,8 @@ class HaAgentsAndStatusTest extends HaLeaseTestBase {
                 monitor) [ -e /run/reckless ] || exit 7 ;;
                 stop)
                     for name in %s decoy; do
-                        for task in /proc/$(pidof -s $name)/task/*; do kill -KILL ${task##*/}; done
+                        # The filter knows only the threads that are older than the stop.
+                        for task in $(ls /proc/$(pidof -s $name)/task); do [ $task -gt $$ ] || kill -KILL $task; done
                         pkill -KILL -x $name
                         killall -KILL $name
                     done
