@@ -237,7 +237,7 @@ final class WitnessClient {
     /** Returns why the witness does not end this node's wait, or an empty string if there is none to ask. */
     String objection() {
         LastTerm last = log.lastTerm();
-        if (!isUsed() || !quorum.layout().hasDevice() || record == null) {
+        if (!isUsed() || record == null) {
             return "";
         }
         if (last.witness().sharedTerm() != 0
