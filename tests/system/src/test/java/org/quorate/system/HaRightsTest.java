@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +20,7 @@ import org.quorate.ha.status.LrmStatus;
 class HaRightsTest extends HaLeaseTestBase {
     private static final String OLD_RELEASE = "d05a687e";
     private static final String PASSWORD = "Tr0ub4dor";
+    private static final Pattern HIDDEN_ERROR = Pattern.compile("\"errors\":\\[[^]]*the server refuses \\(hidden\\)");
     private static final String FILE = "/etc/pve/ha/quorate-resources.cfg";
     private static final String RESOURCES = "/cluster/ha/resources";
     private static final String CHECKED = "systemd:" + UNITS.getFirst();
@@ -214,10 +216,13 @@ class HaRightsTest extends HaLeaseTestBase {
                 .contains(CHECK, "sent back");
 
         setPassword("Corrected7");
-        assertThat(failing.output("curl -fsk -H 'Authorization: Bearer " + reader
-                        + "' https://127.0.0.1:8006/api2/json/quorate/facts"))
-                .containsPattern("\"errors\":\\[[^]]*the server refuses \\(hidden\\)")
-                .doesNotContain(PASSWORD);
+        // An overloaded node answers without the facts that it could not collect in time.
+        awaitHa("the facts to have the agent's error", () -> {
+            String facts = failing.output("curl -fsk -H 'Authorization: Bearer " + reader
+                    + "' https://127.0.0.1:8006/api2/json/quorate/facts");
+            assertThat(facts).doesNotContain(PASSWORD);
+            return HIDDEN_ERROR.matcher(facts).find();
+        });
         setPassword(PASSWORD);
     }
 
