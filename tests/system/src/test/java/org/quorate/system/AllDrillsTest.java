@@ -1,5 +1,7 @@
 package org.quorate.system;
 
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -35,8 +37,18 @@ class AllDrillsTest extends DoctorDrillTestBase {
     @MachineTestStep(from = "bare")
     @Order(3)
     Stream<DynamicTest> withAQdevice() throws IOException {
+        // Several of these drills stop qnetd. After the third time, the doctor rightly reports for ten minutes that the
+        // QDevice keeps failing, so they cannot share a cluster.
         return Stream.concat(
-                allDrills(ClusterKind.QDEVICE, Ring.QUORATE), allDrills(ClusterKind.QDEVICE, Ring.COROSYNC));
+                        allDrills(ClusterKind.QDEVICE, Ring.QUORATE), allDrills(ClusterKind.QDEVICE, Ring.COROSYNC))
+                .map(this::spendingItsMachines);
+    }
+
+    private DynamicTest spendingItsMachines(DynamicTest test) {
+        return dynamicTest(test.getDisplayName(), () -> {
+            test.getExecutable().execute();
+            spendMachines();
+        });
     }
 
     @TestFactory
