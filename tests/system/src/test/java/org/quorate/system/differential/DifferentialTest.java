@@ -14,11 +14,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.system.InteropTest;
 import org.quorate.system.NodeImplementation;
 import org.quorate.system.differential.checker.ClientHistoryChecker;
+import org.quorate.system.differential.checker.Observation;
 import org.quorate.system.differential.checker.PropertyViolation;
 import org.quorate.system.differential.checker.RunHistory;
 
 /** Runs each script on corosync, on Quorate and in simulation. The clients must observe the same. */
 class DifferentialTest extends InteropTest {
+    private static final int REFERENCE_ATTEMPTS = 3;
+
     static List<String> scripts() {
         return ScenarioResources.ALL;
     }
@@ -39,10 +42,8 @@ class DifferentialTest extends InteropTest {
         PhasedScenario phasedScenario = ScenarioResources.named(name);
         long started = System.nanoTime();
         List<RunHistory> runs = new ArrayList<>();
-        CompletableFuture<RunHistory> real = inThread(() -> ScriptRunner.perform(
-                phasedScenario, new RealClusterEnvironment(phasedScenario, NodeImplementation.REAL)));
-        CompletableFuture<RunHistory> ours = inThread(() -> ScriptRunner.perform(
-                phasedScenario, new RealClusterEnvironment(phasedScenario, NodeImplementation.QUORATE)));
+        CompletableFuture<RunHistory> real = inThread(() -> reference(phasedScenario));
+        CompletableFuture<RunHistory> ours = inThread(() -> perform(phasedScenario, NodeImplementation.QUORATE));
         try {
             runs.add(real.join());
             runs.add(ours.join());
@@ -65,6 +66,33 @@ class DifferentialTest extends InteropTest {
                 + runs.getFirst().clients().size() + " clients, messages delivered "
                 + runs.stream().map(RunHistory::deliveries).toList() + " by corosync, quorate, simulation; "
                 + (System.nanoTime() - started) / 1_000_000_000 + " s");
+    }
+
+    /**
+     * Runs the script on corosync. In the script "loss", a lost ping can take its link down for a whole token timeout,
+     * and it then sometimes evicts a node. Quorate must keep all nodes, so such a run is no reference.
+     */
+    private static RunHistory reference(PhasedScenario scenario) {
+        for (int attempt = 1; attempt <= REFERENCE_ATTEMPTS; attempt++) {
+            RunHistory run = perform(scenario, NodeImplementation.REAL);
+            if (!scenario.name().equals("loss") || !hasLostANode(run)) {
+                return run;
+            }
+            note("script loss: corosync has evicted a node in attempt " + attempt);
+        }
+        throw new AssertionError(
+                "corosync has evicted a node in all " + REFERENCE_ATTEMPTS + " runs of the script loss");
+    }
+
+    private static boolean hasLostANode(RunHistory run) {
+        return run.clients().stream()
+                .flatMap(client -> client.observations().stream())
+                .anyMatch(seen ->
+                        seen instanceof Observation.Nodes nodes && !nodes.left().isEmpty());
+    }
+
+    private static RunHistory perform(PhasedScenario scenario, NodeImplementation implementation) {
+        return ScriptRunner.perform(scenario, new RealClusterEnvironment(scenario, implementation));
     }
 
     private static CompletableFuture<RunHistory> inThread(Supplier<RunHistory> work) {
