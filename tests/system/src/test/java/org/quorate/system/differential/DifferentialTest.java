@@ -96,14 +96,6 @@ class DifferentialTest extends InteropTest {
     }
 
     private static CompletableFuture<RunHistory> inThread(Supplier<RunHistory> work) {
-        CompletableFuture<RunHistory> future = new CompletableFuture<>();
-        Thread.ofPlatform().start(() -> {
-            try {
-                future.complete(work.get());
-            } catch (RuntimeException | Error e) {
-                future.completeExceptionally(e);
-            }
-        });
-        return future;
+        return CompletableFuture.supplyAsync(work, task -> Thread.ofPlatform().start(task));
     }
 }
