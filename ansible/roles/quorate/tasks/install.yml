@@ -14,9 +14,11 @@
     mode: "0644"
   register: _quorate_key
 
+# With file:, apt keeps only a link to the index that it has verified. Whoever can write to the directory could then change the index and a
+# package, and apt would install that.
 - name: Add the repository
   ansible.builtin.copy:
-    content: "deb [signed-by=/etc/apt/keyrings/quorate.asc] {{ quorate_repository_url }} ./\n"
+    content: "deb [signed-by=/etc/apt/keyrings/quorate.asc] {{ quorate_repository_url | regex_replace('^file:', 'copy:') }} ./\n"
     dest: /etc/apt/sources.list.d/quorate.list
     owner: root
     group: root

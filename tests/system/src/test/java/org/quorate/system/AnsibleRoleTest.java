@@ -55,18 +55,33 @@ class AnsibleRoleTest extends BootedMachinesTestBase {
                 cp -r www/index www/unsigned
                 rm www/unsigned/InRelease""");
 
-        assertNotInstalledFrom("stranger", "NO_PUBKEY");
-        assertNotInstalledFrom("unsigned", "is not signed");
-        assertThat(assertNotInstalledFrom("index", "Hash Sum mismatch")).doesNotContain("quorate.deb");
-        assertThat(assertNotInstalledFrom("package", "Hash Sum mismatch")).contains("quorate.deb");
+        assertNotInstalledFrom(ansible.url("stranger"), "NO_PUBKEY");
+        assertNotInstalledFrom(ansible.url("unsigned"), "is not signed");
+        assertThat(assertNotInstalledFrom(ansible.url("index"), "Hash Sum mismatch"))
+                .doesNotContain("quorate.deb");
+        assertThat(assertNotInstalledFrom(ansible.url("package"), "Hash Sum mismatch"))
+                .contains("quorate.deb");
 
         // apt has a verified index of this URL now, with which it would go on by default.
         ansible.shell("cp www/stranger/* www/package");
-        assertThat(assertNotInstalledFrom("package", "NO_PUBKEY")).doesNotContain("quorate.deb");
+        assertThat(assertNotInstalledFrom(ansible.url("package"), "NO_PUBKEY")).doesNotContain("quorate.deb");
     }
 
-    private String assertNotInstalledFrom(String repository, String cause) {
-        String output = ansible.refused("-e", "quorate_repository_url=" + ansible.url(repository));
+    @Test
+    @MachineTestStep(from = "bare")
+    void aLocalIndexThatChangesAfterItsVerificationIsNotTrusted() throws IOException {
+        ansible.inventory(room.all(), List.of(), "");
+        Path local = room.media().resolve("local");
+        ansible.shell("cp -r www/good " + local);
+        emptyPackage("quorate", local.resolve("quorate.deb"));
+        assertNotInstalledFrom("file:/media/local", "Hash Sum mismatch");
+
+        ansible.shell("SOURCE_DATE_EPOCH=$(date +%s) \"$PACKAGING/index\" " + local);
+        assertNotInstalledFrom("file:/media/local", "Hash Sum mismatch");
+    }
+
+    private String assertNotInstalledFrom(String url, String cause) {
+        String output = ansible.refused("-e", "quorate_repository_url=" + url);
         assertThat(output).contains(cause);
         room.all().forEach(machine -> machine.output(NOT_INSTALLED));
         return output;

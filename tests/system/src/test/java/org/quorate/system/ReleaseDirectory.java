@@ -35,7 +35,7 @@ final class ReleaseDirectory {
         machine.output("""
                 set -e
                 install -D -m 644 %1$s/quorate.asc /etc/apt/keyrings/quorate.asc
-                echo 'deb [signed-by=/etc/apt/keyrings/quorate.asc] file:%1$s ./' >/etc/apt/sources.list.d/quorate.list
+                echo 'deb [signed-by=/etc/apt/keyrings/quorate.asc] copy:%1$s ./' >/etc/apt/sources.list.d/quorate.list
                 %2$s""".formatted(PATH, APT_UPDATE));
     }
 }
