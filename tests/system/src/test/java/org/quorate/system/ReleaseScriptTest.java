@@ -96,6 +96,33 @@ class ReleaseScriptTest {
         assertThat(project.output("./release --key nobody@example.org", 1))
                 .contains("cannot sign with the key 'nobody@example.org'")
                 .doesNotContain("1/5");
+
+        project.output("gpg --batch --passphrase '' --quick-generate-key other@example.org ed25519 sign"
+                + " && echo 'local-user other@example.org' >\"$GNUPGHOME/gpg.conf\"");
+        assertThat(project.output(RELEASE, 1)).contains("another key").doesNotContain("1/5");
+    }
+
+    @Test
+    void aRelativeKeyringAndAPassphraseOnTheTerminalWork() {
+        project.output("""
+                cat >../pinentry <<'END' && chmod +x ../pinentry
+                #!/bin/sh
+                echo OK
+                while read -r request; do
+                    case $request in
+                    'OPTION ttyname='*) terminal=yes ;;
+                    GETPIN) [ -z "$terminal" ] || echo 'D secret' ;;
+                    esac
+                    echo OK
+                done
+                END
+                echo "pinentry-program $(realpath ../pinentry)" >"$GNUPGHOME/gpg-agent.conf"
+                gpg --batch --passphrase secret --quick-generate-key locked@example.org ed25519 sign
+                gpgconf --kill gpg-agent""");
+
+        assertThat(project.output("env -u GPG_TTY GNUPGHOME=$(realpath --relative-to . \"$GNUPGHOME\")"
+                        + " script -qec './release --key locked@example.org' /dev/null"))
+                .contains("has the tag v1.2.3");
     }
 
     @Test
