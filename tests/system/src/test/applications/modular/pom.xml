@@ -12,7 +12,7 @@
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>quorate-embedded</artifactId>
-      <version>1.1.0</version>
+      <version>1.1.1-SNAPSHOT</version>
     </dependency>
   </dependencies>
   <build>
