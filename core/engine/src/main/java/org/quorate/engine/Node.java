@@ -176,6 +176,9 @@ public final class Node {
         if (!policy.dropsExpiredDeviceVote()) {
             services.votequorum().countExpiredDeviceVote();
         }
+        if (!policy.leaseCoversTies()) {
+            services.votequorum().ignoreTiesInLease();
+        }
         if (policy.evictsPmxcfs()) {
             services.cpg().evictUnresponsivePmxcfs();
         }

@@ -46,6 +46,11 @@ public interface NodePolicy extends KnetPolicy, TotemPolicy {
         return true;
     }
 
+    /** Returns whether the quorum lease also protects against a half that wins by {@code auto_tie_breaker}. */
+    default boolean leaseCoversTies() {
+        return true;
+    }
+
     /** Returns whether a new ring leaves out the vote of a QDevice whose timeout has passed during a pause. */
     default boolean dropsExpiredDeviceVote() {
         return true;

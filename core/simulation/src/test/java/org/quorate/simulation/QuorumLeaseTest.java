@@ -171,6 +171,44 @@ class QuorumLeaseTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"lowest, 4", "highest, 4", "lowest, 2", "highest, 2"})
+    void theHalfThatLosesTheTieGivesUpQuorumFirst(String tieBreaker, int nodes) {
+        List<Integer> low = IntStream.rangeClosed(1, nodes / 2).boxed().toList();
+        List<Integer> high = IntStream.rangeClosed(nodes / 2 + 1, nodes).boxed().toList();
+        List<Integer> winners = tieBreaker.equals("lowest") ? low : high;
+        List<Integer> losers = tieBreaker.equals("lowest") ? high : low;
+        repeat(withTieBreaker(nodes).quorum("auto_tie_breaker_node: " + tieBreaker), ring -> {
+            ring.cluster.partition(List.of(low, high));
+            ring.run(FAILOVER_MS);
+            assertThat(ring.losers).hasSameElementsAs(losers);
+            ring.awaitQuorumOf(nodes / 2, winners.getFirst());
+            assertThat(ring.losers).hasSameElementsAs(losers);
+            ring.cluster.heal();
+            ring.awaitWhole();
+        });
+    }
+
+    /** Node 2 has become the tie breaker. It leaves 3 and 4 for the absent node 1, and these two need no timeout to form a ring. */
+    @Test
+    void anAbsentNodeCountsTowardsTheHalfThatWinsTheTie() {
+        repeat(withTieBreaker(4), ring -> {
+            ring.cut(paths("mute", 1));
+            ring.awaitQuorumOf(3, 2);
+            ring.run(3000);
+            ring.cluster.partition(List.of(List.of(1, 2), List.of(3, 4)));
+            ring.awaitQuorumOf(2, 2);
+            assertThat(ring.view(3).quorate()).isFalse();
+            assertThat(ring.view(4).quorate()).isFalse();
+        });
+    }
+
+    private static SimulatedClusterBuilder withTieBreaker(int nodes) {
+        return SimulatedClusterBuilder.ofNodes(nodes)
+                .quorum("auto_tie_breaker: 1")
+                .totem(LEASE);
+    }
+
+    @ParameterizedTest
     @CsvSource({"3, 1, 2", "3, 2, 1", "4, 1, 3", "4, 3, 4"})
     void oneCutPathEvictsNobodyEarly(int nodes, int sender, int receiver) {
         repeat(SimulatedClusterBuilder.ofNodes(nodes).totem(LEASE), ring -> {

@@ -56,6 +56,12 @@ class RandomFaultsTest {
         assertThat(result.failures()).isEmpty();
     }
 
+    /** Nodes 1 and 2 won the tie while node 3, whose lease counted only a majority against it, still reported quorum. */
+    @Test
+    void aLeaseEndsBeforeTheOtherHalfWinsTheTie() throws InterruptedException {
+        FailingSeedSearch.assertSeedPasses(12_585_030_764_935L, RunKind.SHORT);
+    }
+
     /** Lost probes made a link's MTU invalid just as the network was repaired, and node 2 stayed out for 30 s more. */
     @Test
     void aLinkIsBackSoonAfterItsProbesWereLost() throws InterruptedException {

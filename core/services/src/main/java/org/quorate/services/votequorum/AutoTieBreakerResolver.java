@@ -85,7 +85,7 @@ final class AutoTieBreakerResolver {
      * restarted remembers none, and objects too: before its restart, it may have been in a majority that moved the tie
      * breaker to the other half.
      */
-    private boolean isElsewhere(int[] members) {
+    boolean isElsewhere(int[] members) {
         return switch (settings.tieBreaker.kind()) {
             case NONE, LIST -> false;
             case LOWEST -> !NodeIdArrays.contains(members, lowestNodeId);

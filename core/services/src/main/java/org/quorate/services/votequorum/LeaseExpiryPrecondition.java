@@ -17,20 +17,20 @@ import org.quorate.services.framework.SyncPrecondition;
 final class LeaseExpiryPrecondition implements SyncPrecondition {
     private final MemberLeases leases;
     private final Timers timers;
-    private final BooleanSupplier isMajorityAlone;
+    private final BooleanSupplier takesOverAlone;
     private final Timer end;
     private int[] members = {};
 
     /**
      * Creates the precondition.
      *
-     * @param isMajorityAlone whether this node has more than half of the expected votes by itself
+     * @param takesOverAlone whether this node has more than half of the expected votes by itself, or half and the tie breaker
      */
     LeaseExpiryPrecondition(
-            MemberLeases leases, Timers timers, ServiceMessageSender channel, BooleanSupplier isMajorityAlone) {
+            MemberLeases leases, Timers timers, ServiceMessageSender channel, BooleanSupplier takesOverAlone) {
         this.leases = leases;
         this.timers = timers;
-        this.isMajorityAlone = isMajorityAlone;
+        this.takesOverAlone = takesOverAlone;
         this.end = timers.create("leases of former members", channel::requestToken);
     }
 
@@ -44,10 +44,9 @@ final class LeaseExpiryPrecondition implements SyncPrecondition {
 
     @Override
     public boolean isMet() {
-        // The guarantee is about majorities only. A node that is cut off is none, and waiting would only delay its
-        // report that it has lost quorum, or its start. A node with most of the votes does take over alone, so it
-        // waits.
-        if (members.length == 1 && !isMajorityAlone.getAsBoolean()) {
+        // A node that is cut off usually takes nothing over, and waiting would only delay its report that it has lost
+        // quorum, or its start. A node with most of the votes, or one that wins the tie, does take over alone.
+        if (members.length == 1 && !takesOverAlone.getAsBoolean()) {
             return true;
         }
         long untilNanos = leases.grantedToOutsidersUntilNanos(members);

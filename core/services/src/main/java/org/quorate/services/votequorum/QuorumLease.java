@@ -3,6 +3,7 @@ package org.quorate.services.votequorum;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.quorate.base.log.Level;
 import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
@@ -27,6 +28,7 @@ public final class QuorumLease {
     private final Timers timers;
     private final ServiceMessageSender channel;
     private final VotequorumLog log;
+    private final Predicate<int[]> losesTie;
     private final Runnable announceLoss;
     private final Timer expiry;
     private final Timer isolation;
@@ -43,6 +45,7 @@ public final class QuorumLease {
     /**
      * Creates the lease.
      *
+     * @param losesTie whether the other half of the votes would have the tie breaker, if only these members remained
      * @param announceLoss notifies the clients that the partition they know is no longer quorate
      */
     QuorumLease(
@@ -51,12 +54,14 @@ public final class QuorumLease {
             Timers timers,
             ServiceMessageSender channel,
             VotequorumLog log,
+            Predicate<int[]> losesTie,
             Runnable announceLoss) {
         this.leases = leases;
         this.nodeVoteTable = nodeVoteTable;
         this.timers = timers;
         this.channel = channel;
         this.log = log;
+        this.losesTie = losesTie;
         this.announceLoss = announceLoss;
         this.expiry = timers.create("quorum lease", this::review);
         this.isolation = timers.create("leave after the quorum lease", leases::isolate);
@@ -141,14 +146,21 @@ public final class QuorumLease {
     /**
      * Returns the earliest time at which the absent nodes and the members whose leases have expired form a majority.
      * One expiry is usually not enough: when C crashes, A and B both lose its lease, and must stay quorate.
+     *
+     * <p>Half of the votes are enough if they have the tie breaker. Of four nodes, A is absent, and B is the tie
+     * breaker. B is cut off from C and D and finds A, so these two are quorate long before C's token timeout.
      */
     private long endNanos() {
         List<Member> byEnd = new ArrayList<>(members);
         byEnd.sort(Comparator.comparingLong(member -> leases.heldUntilNanos(member.nodeId())));
         long votes = absentVotes;
-        for (Member member : byEnd) {
+        while (!byEnd.isEmpty()) {
+            Member member = byEnd.removeFirst();
             votes += member.votes();
-            if (isMajority(votes)) {
+            if (isMajority(votes)
+                    || (2 * votes == expectedVotes
+                            && losesTie.test(
+                                    byEnd.stream().mapToInt(Member::nodeId).toArray()))) {
                 return leases.heldUntilNanos(member.nodeId());
             }
         }

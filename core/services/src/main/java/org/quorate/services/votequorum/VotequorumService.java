@@ -71,6 +71,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
 
     private RingId announcedRingId = RingId.NONE;
     private boolean dropsExpiredDeviceVote = true;
+    private boolean leaseCoversTies = true;
     private boolean inSync;
     private boolean isWaitEndedByReload;
     /** Whether this round's node information has been sent. */
@@ -107,10 +108,9 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         this.sender = new VotequorumMessageSender(nodeVoteTable, channel, this.log);
         this.device = new QuorumDevice(settings, nodeVoteTable, sender, channel, cmap, timers, this.log);
         this.lastManStandingTimer = timers.create("last man standing window", this::onLastManStandingExpired);
-        this.lease =
-                new QuorumLease(host.leases(), nodeVoteTable, timers, channel, this.log, this::announceLeaseExpiry);
-        this.precondition = new LeaseExpiryPrecondition(
-                host.leases(), timers, channel, () -> 2L * nodeVoteTable.us.votes > nodeVoteTable.us.expectedVotes);
+        this.lease = new QuorumLease(
+                host.leases(), nodeVoteTable, timers, channel, this.log, this::losesTie, this::announceLeaseExpiry);
+        this.precondition = new LeaseExpiryPrecondition(host.leases(), timers, channel, this::takesOverAlone);
         quorumCalculator.addCountListener(this::onCounted);
     }
 
@@ -568,6 +568,22 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     /** Makes a new ring count the QDevice's vote until its timer fires. Only the replay of older recordings needs this. */
     public void countExpiredDeviceVote() {
         dropsExpiredDeviceVote = false;
+    }
+
+    /** Makes the lease protect only against a majority. Only the replay of older recordings needs this. */
+    public void ignoreTiesInLease() {
+        leaseCoversTies = false;
+    }
+
+    private boolean losesTie(int[] remaining) {
+        return leaseCoversTies && tie.isElsewhere(remaining);
+    }
+
+    private boolean takesOverAlone() {
+        NodeVotes us = nodeVoteTable.us;
+        boolean hasTieBreaker =
+                leaseCoversTies && settings.tieBreaker.isOn() && !tie.isElsewhere(new int[] {us.nodeId});
+        return 2L * us.votes > us.expectedVotes || (2L * us.votes == us.expectedVotes && hasTieBreaker);
     }
 
     private void announce() {

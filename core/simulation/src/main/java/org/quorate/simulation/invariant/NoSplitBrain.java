@@ -25,8 +25,8 @@ import org.quorate.simulation.SimulatedNode;
  * it reports quorum although another node reports quorum in a later ring without it.
  *
  * <ul>
- *   <li>If all nodes have {@code silence_timeout} and the later ring has a majority by the votes of its nodes, no node
- *       is ever stale.
+ *   <li>If all nodes have {@code silence_timeout} and the later ring has a majority by the votes of its nodes, or half of
+ *       the votes with {@code auto_tie_breaker}, no node is ever stale.
  *   <li>If one node is cut off in either direction or in both, and nothing else is wrong, it is stale for at most the
  *       {@code hold} time of an idle token plus one {@code join} period. That is how far the token timeouts of two
  *       nodes can be apart, and it is what corosync does ({@code OneWayFaultsTest} of the module {@code interop}). Only
@@ -161,7 +161,7 @@ final class NoSplitBrain extends Invariant {
         SimulatedCluster cluster = node.cluster();
         long now = cluster.nowNanos();
         old.staleNanos = old.staleNanos < 0 ? now : old.staleNanos;
-        if (hasLeases(cluster) && isMajority(later) && !node.hasOverdueTimers()) {
+        if (hasLeases(cluster) && isCoveredByLeases(later) && !node.hasOverdueTimers()) {
             report(old, later, "although all nodes have silence_timeout");
             return;
         }
@@ -220,10 +220,10 @@ final class NoSplitBrain extends Invariant {
     }
 
     /**
-     * Returns whether the reported ring has a majority. A node that has just started does not expect the QDevice's
+     * Returns whether the reported ring has a majority or has won a tie. A node that has just started does not expect the QDevice's
      * votes yet, but the guarantee counts them.
      */
-    private static boolean isMajority(Report report) {
+    private static boolean isCoveredByLeases(Report report) {
         SimulatedCluster cluster = report.process.node().cluster();
         int votes = report.members.stream()
                 .mapToInt(id -> cluster.node(id).configuredVotes())
@@ -232,8 +232,11 @@ final class NoSplitBrain extends Invariant {
         int configured = cluster.nodes().stream()
                 .mapToInt(SimulatedNode::configuredVotes)
                 .sum();
-        return 2 * votes
-                > Math.max(info.highestExpected(), info.qdeviceVotes() == 0 ? 0 : configured + info.qdeviceVotes());
+        long expected =
+                Math.max(info.highestExpected(), info.qdeviceVotes() == 0 ? 0 : configured + info.qdeviceVotes());
+        return 2L * votes > expected
+                || (2L * votes == expected
+                        && QuorumSafety.hasOneTieBreaker(report.process.node().cmap()));
     }
 
     /**

@@ -176,12 +176,20 @@ final class QuorumSafety extends Invariant {
     }
 
     static boolean isGuaranteedBy(Cmap map) {
-        String tieBreakers = map.getString("quorum.auto_tie_breaker_node");
-        boolean isList = tieBreakers != null && !List.of("lowest", "highest").contains(tieBreakers);
         return "corosync_votequorum".equals(map.getString("quorum.provider"))
                 && isGuaranteedByDevice(map)
                 && !isOn(map, "two_node")
-                && !(isList && !isOn(map, "wait_for_all"));
+                && !(listsTieBreakers(map) && !isOn(map, "wait_for_all"));
+    }
+
+    /** Returns whether the lowest or the highest node breaks a tie. */
+    static boolean hasOneTieBreaker(Cmap map) {
+        return isOn(map, "auto_tie_breaker") && !listsTieBreakers(map);
+    }
+
+    private static boolean listsTieBreakers(Cmap map) {
+        String tieBreakers = map.getString("quorum.auto_tie_breaker_node");
+        return tieBreakers != null && !List.of("lowest", "highest").contains(tieBreakers);
     }
 
     private static boolean isGuaranteedByDevice(Cmap map) {

@@ -23,12 +23,21 @@ public final class LegacyPolicies {
             case 9 -> Optional.of(new MulticastsAcks());
             case 12 -> Optional.of(new KeepsReplayedNumbers());
             case 13 -> Optional.of(new CountsExpiredVotes());
+            case 14 -> Optional.of(new LeaseIgnoresTies());
             default -> Optional.empty();
         };
     }
 
+    /** The release 1.1.0. */
+    private static class LeaseIgnoresTies implements NodePolicy {
+        @Override
+        public boolean leaseCoversTies() {
+            return false;
+        }
+    }
+
     /** The builds from 957c6695 on. */
-    private static class CountsExpiredVotes implements NodePolicy {
+    private static class CountsExpiredVotes extends LeaseIgnoresTies {
         @Override
         public boolean dropsExpiredDeviceVote() {
             return false;
