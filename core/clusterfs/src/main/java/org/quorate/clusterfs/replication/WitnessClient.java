@@ -237,7 +237,7 @@ final class WitnessClient {
     /** Returns why the witness does not end this node's wait, or an empty string if there is none to ask. */
     String objection() {
         LastTerm last = log.lastTerm();
-        if (!isUsed() || record == null) {
+        if (!isUsed() || !quorum.layout().hasDevice() || record == null) {
             return "";
         }
         if (last.witness().sharedTerm() != 0

@@ -171,6 +171,16 @@ class WitnessTest extends SteppedGroupTestBase {
     }
 
     @Test
+    void withoutAQdeviceAWaitDoesNotBlameQnetd() throws Exception {
+        blackout();
+        witness.loseDisk();
+        group.formCounted(new Count(2, 2, 0, true), a);
+        group.deliverAll();
+
+        assertWaits(a, "may have newer files; start pmxcfs");
+    }
+
+    @Test
     void anEmptyRecordVouchesForNobodyUntilBothHaveAgreedOnIt() throws Exception {
         blackout();
         witness.loseDisk();
