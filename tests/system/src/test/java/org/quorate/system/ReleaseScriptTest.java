@@ -100,6 +100,17 @@ class ReleaseScriptTest {
         project.output("gpg --batch --passphrase '' --quick-generate-key other@example.org ed25519 sign"
                 + " && echo 'local-user other@example.org' >\"$GNUPGHOME/gpg.conf\"");
         assertThat(project.output(RELEASE, 1)).contains("another key").doesNotContain("1/5");
+        assertThat(project.output(
+                        "mkdir ../files && echo >../files/Release && packaging/sign test@example.org ../files", 1))
+                .contains("exported no key");
+    }
+
+    @Test
+    void anIndexNeedsItsDate() {
+        ExternalCommand.Outcome outcome =
+                project.run("./quorate package --jdk amd64 && env -u SOURCE_DATE_EPOCH packaging/index dist");
+        assertThat(outcome.stdout()).contains("SOURCE_DATE_EPOCH");
+        assertThat(outcome.exit()).isNotZero();
     }
 
     @Test
@@ -143,6 +154,7 @@ class ReleaseScriptTest {
     @Test
     void aFailedStepLeavesNeitherFilesNorATag() {
         assertThat(refusalAfter("echo '## 1.2.3 (unreleased)' >CHANGELOG.md")).contains("is no release");
+        assertThat(refusalAfter("echo '## 1.2.3 (2027-13-45)' >CHANGELOG.md")).contains("is no release");
         assertThat(refusalAfter("echo false >>quorate")).contains("the packages for amd64 were not built");
         assertThat(refusalAfter("sed -i 's/for jar in/& other-1/' quorate")).contains("differ in other-1.jar");
         assertThat(refusalAfter("echo '[ $arch = amd64 ]' >>quorate")).contains("for arm64 were not built");
