@@ -176,8 +176,8 @@ public final class Node {
         if (!policy.dropsExpiredDeviceVote()) {
             services.votequorum().countExpiredDeviceVote();
         }
-        if (!policy.leaseCoversTies()) {
-            services.votequorum().ignoreTiesInLease();
+        if (!policy.guardsTies()) {
+            services.votequorum().leaveTiesUnguarded();
         }
         if (policy.evictsPmxcfs()) {
             services.cpg().evictUnresponsivePmxcfs();

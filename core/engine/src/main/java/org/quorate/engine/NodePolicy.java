@@ -46,8 +46,8 @@ public interface NodePolicy extends KnetPolicy, TotemPolicy {
         return true;
     }
 
-    /** Returns whether the quorum lease also protects against a half that wins by {@code auto_tie_breaker}. */
-    default boolean leaseCoversTies() {
+    /** Returns whether {@code auto_tie_breaker} moves in two steps, and the quorum lease covers a half that wins by it. */
+    default boolean guardsTies() {
         return true;
     }
 

@@ -1,5 +1,9 @@
 package org.quorate.services.votequorum;
 
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.quorate.base.log.Level;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
@@ -11,6 +15,10 @@ import org.quorate.services.framework.NodeIdArrays;
  * <p>Unlike everywhere else, lowest and highest compare node ids as signed numbers. corosync does that here, and all
  * nodes of a mixed ring must choose the same node. Ids from 2147483648 up, which are generated from addresses from
  * 128.0.0.0 up, therefore sort before all others.
+ *
+ * <p>The tie breaker moves in two steps, because a partition can interrupt the synchronisation that moves it. Node 1
+ * joins 2, 3 and 4, and the ring splits when only 1 and 3 have counted the votes. If those remembered just node 1, and
+ * the others just node 2, both halves would win. docs/internals/failure-detection.md has the safety argument.
  */
 final class AutoTieBreakerResolver {
     private static final int NO_NODE = -1;
@@ -24,6 +32,18 @@ final class AutoTieBreakerResolver {
 
     private int highestNodeId = NO_NODE;
     private int objector = NO_NODE;
+
+    /**
+     * The tie breaker of the last majority that this node has synchronised with, and those of the synchronisations that
+     * were interrupted since. A node that has restarted knows none, and no half includes {@link #NO_NODE}.
+     */
+    private final Set<Integer> candidates = new HashSet<>(Set.of(NO_NODE));
+
+    /** The tie breaker of the ring that is synchronising, once other members may complete that. */
+    private int proposed = NO_NODE;
+
+    private boolean isSyncing;
+    private boolean movesInTwoSteps = true;
 
     AutoTieBreakerResolver(QuorumSettings settings, NodeVoteTable nodeVoteTable, Cmap cmap, VotequorumLog log) {
         this.settings = settings;
@@ -47,6 +67,10 @@ final class AutoTieBreakerResolver {
         }
         lowestNodeId = lowest;
         highestNodeId = highest;
+        if (!isSyncing || !movesInTwoSteps) {
+            candidates.clear();
+            candidates.add(isByLowest() ? lowest : highest);
+        }
         cmap.set("runtime.votequorum.lowest_node_id", CmapValue.u32(lowest));
         cmap.set("runtime.votequorum.highest_node_id", CmapValue.u32(highest));
         log.debug("lowest node id: %s us: %s", VotequorumLog.unsigned(lowest), VotequorumLog.unsigned(us));
@@ -77,20 +101,57 @@ final class AutoTieBreakerResolver {
     /** Sets the flag that shows the members of a new ring whether this node objects to the tie breaker. */
     void syncInit(int[] members) {
         objector = NO_NODE;
+        isSyncing = true;
+        if (proposed != NO_NODE) {
+            candidates.add(proposed);
+            proposed = NO_NODE;
+        }
         nodeVoteTable.us.set(VotequorumNodeFlags.TIE_BREAKER_ELSEWHERE, isElsewhere(members));
     }
 
+    /** Records that this node has done its part of the synchronisation, so that others may complete it without this node. */
+    void syncDone(int[] members) {
+        if (movesInTwoSteps) {
+            IntStream ids = Arrays.stream(members);
+            proposed = (isByLowest() ? ids.min() : ids.max()).orElseThrow();
+        }
+    }
+
+    /** Records that all members have done their part. The next count moves the tie breaker if they are a majority. */
+    void syncActivate() {
+        isSyncing = false;
+        proposed = NO_NODE;
+    }
+
+    /** Makes each count move the tie breaker at once. Only the replay of older recordings needs this. */
+    void moveInOneStep() {
+        movesInTwoSteps = false;
+    }
+
     /**
-     * Returns whether the tie breaker node, as this node remembers it, is missing from the ring. A node that has
-     * restarted remembers none, and objects too: before its restart, it may have been in a majority that moved the tie
-     * breaker to the other half.
+     * Returns the nodes that other members may take for the tie breaker. It is empty unless the lowest or the highest
+     * node breaks a tie.
+     */
+    IntStream possibleTieBreakers() {
+        return switch (settings.tieBreaker.kind()) {
+            case NONE, LIST -> IntStream.empty();
+            case LOWEST, HIGHEST ->
+                IntStream.concat(
+                        candidates.stream().mapToInt(Integer::intValue),
+                        proposed == NO_NODE ? IntStream.empty() : IntStream.of(proposed));
+        };
+    }
+
+    /**
+     * Returns whether a possible tie breaker is missing from the ring. A node that has restarted remembers none, and
+     * objects too: before its restart, it may have been in a majority that moved the tie breaker to the other half.
      */
     boolean isElsewhere(int[] members) {
-        return switch (settings.tieBreaker.kind()) {
-            case NONE, LIST -> false;
-            case LOWEST -> !NodeIdArrays.contains(members, lowestNodeId);
-            case HIGHEST -> !NodeIdArrays.contains(members, highestNodeId);
-        };
+        return possibleTieBreakers().anyMatch(nodeId -> !NodeIdArrays.contains(members, nodeId));
+    }
+
+    private boolean isByLowest() {
+        return settings.tieBreaker.kind() == TieBreaker.Kind.LOWEST;
     }
 
     /**

@@ -3,7 +3,8 @@ package org.quorate.services.votequorum;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.quorate.base.log.Level;
 import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
@@ -28,7 +29,7 @@ public final class QuorumLease {
     private final Timers timers;
     private final ServiceMessageSender channel;
     private final VotequorumLog log;
-    private final Predicate<int[]> losesTie;
+    private final Supplier<IntStream> tieBreakers;
     private final Runnable announceLoss;
     private final Timer expiry;
     private final Timer isolation;
@@ -45,7 +46,7 @@ public final class QuorumLease {
     /**
      * Creates the lease.
      *
-     * @param losesTie whether the other half of the votes would have the tie breaker, if only these members remained
+     * @param tieBreakers the nodes with any of which half of the votes may win a tie
      * @param announceLoss notifies the clients that the partition they know is no longer quorate
      */
     QuorumLease(
@@ -54,14 +55,14 @@ public final class QuorumLease {
             Timers timers,
             ServiceMessageSender channel,
             VotequorumLog log,
-            Predicate<int[]> losesTie,
+            Supplier<IntStream> tieBreakers,
             Runnable announceLoss) {
         this.leases = leases;
         this.nodeVoteTable = nodeVoteTable;
         this.timers = timers;
         this.channel = channel;
         this.log = log;
-        this.losesTie = losesTie;
+        this.tieBreakers = tieBreakers;
         this.announceLoss = announceLoss;
         this.expiry = timers.create("quorum lease", this::review);
         this.isolation = timers.create("leave after the quorum lease", leases::isolate);
@@ -148,23 +149,26 @@ public final class QuorumLease {
      * One expiry is usually not enough: when C crashes, A and B both lose its lease, and must stay quorate.
      *
      * <p>Half of the votes are enough if they have the tie breaker. Of four nodes, A is absent, and B is the tie
-     * breaker. B is cut off from C and D and finds A, so these two are quorate long before C's token timeout.
+     * breaker. B is cut off from C and D and finds A, so these two are quorate long before C's token timeout. A
+     * tie breaker that is just joining still counts as absent, but its own lease holds that half back.
      */
     private long endNanos() {
+        long tieBreakerNanos =
+                tieBreakers.get().mapToLong(leases::heldUntilNanos).min().orElse(Long.MAX_VALUE);
         List<Member> byEnd = new ArrayList<>(members);
         byEnd.sort(Comparator.comparingLong(member -> leases.heldUntilNanos(member.nodeId())));
+        long tieNanos = members.isEmpty() || 2 * absentVotes < expectedVotes ? Long.MAX_VALUE : tieBreakerNanos;
         long votes = absentVotes;
-        while (!byEnd.isEmpty()) {
-            Member member = byEnd.removeFirst();
+        for (Member member : byEnd) {
+            long heldNanos = leases.heldUntilNanos(member.nodeId());
             votes += member.votes();
-            if (isMajority(votes)
-                    || (2 * votes == expectedVotes
-                            && losesTie.test(
-                                    byEnd.stream().mapToInt(Member::nodeId).toArray()))) {
-                return leases.heldUntilNanos(member.nodeId());
+            if (isMajority(votes)) {
+                return Math.min(heldNanos, tieNanos);
+            } else if (2 * votes == expectedVotes) {
+                tieNanos = Math.min(tieNanos, Math.max(heldNanos, tieBreakerNanos));
             }
         }
-        return Long.MAX_VALUE;
+        return tieNanos;
     }
 
     /**

@@ -2,6 +2,7 @@ package org.quorate.services.votequorum;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
@@ -109,7 +110,13 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         this.device = new QuorumDevice(settings, nodeVoteTable, sender, channel, cmap, timers, this.log);
         this.lastManStandingTimer = timers.create("last man standing window", this::onLastManStandingExpired);
         this.lease = new QuorumLease(
-                host.leases(), nodeVoteTable, timers, channel, this.log, this::losesTie, this::announceLeaseExpiry);
+                host.leases(),
+                nodeVoteTable,
+                timers,
+                channel,
+                this.log,
+                this::tieBreakersOfLease,
+                this::announceLeaseExpiry);
         this.precondition = new LeaseExpiryPrecondition(host.leases(), timers, channel, this::takesOverAlone);
         quorumCalculator.addCountListener(this::onCounted);
     }
@@ -546,12 +553,17 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         }
         // After a split, both halves still have the device's vote from the old ring. If they finished the
         // synchronisation before the device has decided, both would announce quorum.
-        return lease.awaitsGrants() || device.isWaitingForPoll() ? SyncProgress.WAITING : SyncProgress.DONE;
+        if (lease.awaitsGrants() || device.isWaitingForPoll()) {
+            return SyncProgress.WAITING;
+        }
+        tie.syncDone(quorumCalculator.members());
+        return SyncProgress.DONE;
     }
 
     @Override
     public void syncActivate() {
         lease.onNewRing();
+        tie.syncActivate();
         if (dropsExpiredDeviceVote) {
             device.dropExpiredVote();
         }
@@ -570,13 +582,17 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         dropsExpiredDeviceVote = false;
     }
 
-    /** Makes the lease protect only against a majority. Only the replay of older recordings needs this. */
-    public void ignoreTiesInLease() {
+    /**
+     * Makes the tie breaker move in one step, and the lease protect only against a majority. Only the replay of older
+     * recordings needs this.
+     */
+    public void leaveTiesUnguarded() {
         leaseCoversTies = false;
+        tie.moveInOneStep();
     }
 
-    private boolean losesTie(int[] remaining) {
-        return leaseCoversTies && tie.isElsewhere(remaining);
+    private IntStream tieBreakersOfLease() {
+        return leaseCoversTies ? tie.possibleTieBreakers() : IntStream.empty();
     }
 
     private boolean takesOverAlone() {

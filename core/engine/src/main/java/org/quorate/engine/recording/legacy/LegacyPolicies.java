@@ -23,21 +23,21 @@ public final class LegacyPolicies {
             case 9 -> Optional.of(new MulticastsAcks());
             case 12 -> Optional.of(new KeepsReplayedNumbers());
             case 13 -> Optional.of(new CountsExpiredVotes());
-            case 14 -> Optional.of(new LeaseIgnoresTies());
+            case 14 -> Optional.of(new LeavesTiesUnguarded());
             default -> Optional.empty();
         };
     }
 
     /** The release 1.1.0. */
-    private static class LeaseIgnoresTies implements NodePolicy {
+    private static class LeavesTiesUnguarded implements NodePolicy {
         @Override
-        public boolean leaseCoversTies() {
+        public boolean guardsTies() {
             return false;
         }
     }
 
     /** The builds from 957c6695 on. */
-    private static class CountsExpiredVotes extends LeaseIgnoresTies {
+    private static class CountsExpiredVotes extends LeavesTiesUnguarded {
         @Override
         public boolean dropsExpiredDeviceVote() {
             return false;
