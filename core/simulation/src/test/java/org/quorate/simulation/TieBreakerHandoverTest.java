@@ -21,12 +21,19 @@ class TieBreakerHandoverTest {
 
     private static final class Four implements SimulationObserver {
         final InvariantChecker invariants = new InvariantChecker();
+        final String kind;
         final SimulatedCluster cluster;
         final List<Integer> losers = new ArrayList<>();
 
         Four(int silenceMs) {
+            this("lowest", silenceMs);
+        }
+
+        Four(String kind, int silenceMs) {
+            this.kind = kind;
             cluster = SimulatedClusterBuilder.ofNodes(4)
                     .quorum("auto_tie_breaker: 1")
+                    .quorum("auto_tie_breaker_node: " + kind)
                     .totem("token: 1000")
                     .totem("silence_timeout: " + silenceMs)
                     .build(1, new CompositeSimulationObserver(List.of(invariants, this)));
@@ -56,8 +63,20 @@ class TieBreakerHandoverTest {
             return this;
         }
 
+        Four reloadWith(int nodes) {
+            String file = SimulatedClusterBuilder.ofNodes(nodes)
+                    .quorum("auto_tie_breaker: 1")
+                    .totem("token: 1000")
+                    .corosyncConf();
+            for (int id = 1; id <= 3; id++) {
+                cluster.node(id).writeConfigurationFile(file);
+                cluster.node(id).reload();
+            }
+            return settle();
+        }
+
         long tieBreakerOf(int id) {
-            return cluster.node(id).cmap().getInteger("runtime.votequorum.lowest_node_id", CmapType.U32, 0);
+            return cluster.node(id).cmap().getInteger("runtime.votequorum." + kind + "_node_id", CmapType.U32, 0);
         }
 
         List<Integer> quorate() {
@@ -91,9 +110,28 @@ class TieBreakerHandoverTest {
                         ? new Four(silenceMs).separate(1)
                         : new Four(silenceMs).separate(1).settle().separate(),
                 four -> {
-                    assertThat(four.separate(1, partner).settle().quorate()).hasSizeLessThanOrEqualTo(2);
+                    assertThat(four.separate(1, partner).settle().quorate().size())
+                            .isIn(0, 2);
                     assertThat(four.separate().settle().quorate()).hasSize(4);
                 });
+    }
+
+    /** The votes of nodes 1 to 3 are counted first, so node 3 is the highest of a majority for a moment. */
+    @Test
+    void aPartialCountDoesNotSetTheMembersOfAHalfAtOdds() {
+        atEachHop(
+                () -> new Four("highest", 0).separate(1, 3).settle().separate(),
+                four -> assertThat(four.separate(1, 4).settle().quorate()).containsExactly(1, 4));
+    }
+
+    /** An odd number of votes disables the tie breaker. */
+    @Test
+    void theLowestNodeIsRememberedWhileTheTieBreakerIsDisabled() {
+        Four four = new Four(0);
+        four.cluster.node(4).crash();
+        four.settle().reloadWith(3).separate(3).settle().reloadWith(4);
+
+        assertThat(four.separate(2).settle().quorate()).containsExactly(1, 3);
     }
 
     /** Node 1 is not in the partition that 2 and 3 report yet, but it is not with node 4 either. */

@@ -30,7 +30,6 @@ final class AutoTieBreakerResolver {
     /** The lowest node id of the last quorate partition. It does not change while the node is not quorate. */
     private int lowestNodeId = NO_NODE;
 
-    private int highestNodeId = NO_NODE;
     private int objector = NO_NODE;
 
     /**
@@ -66,7 +65,6 @@ final class AutoTieBreakerResolver {
             }
         }
         lowestNodeId = lowest;
-        highestNodeId = highest;
         if (!isSyncing || !movesInTwoSteps) {
             candidates.clear();
             candidates.add(isByLowest() ? lowest : highest);
@@ -92,8 +90,8 @@ final class AutoTieBreakerResolver {
     boolean isWonBy(int[] members, int[] previous) {
         return switch (settings.tieBreaker.kind()) {
             case NONE -> false;
-            case LOWEST -> decided("ATB_LOWEST decision: %d", isMember(lowestNodeId) && nobodyObjects());
-            case HIGHEST -> decided("ATB_HIGHEST decision: %d", isMember(highestNodeId) && nobodyObjects());
+            case LOWEST -> decided("ATB_LOWEST decision: %d", hasAllCandidates() && nobodyObjects());
+            case HIGHEST -> decided("ATB_HIGHEST decision: %d", hasAllCandidates() && nobodyObjects());
             case LIST -> isWonByList(members, previous);
         };
     }
@@ -150,8 +148,13 @@ final class AutoTieBreakerResolver {
         return possibleTieBreakers().anyMatch(nodeId -> !NodeIdArrays.contains(members, nodeId));
     }
 
+    private boolean hasAllCandidates() {
+        return candidates.stream().allMatch(this::isMember);
+    }
+
+    /** An odd number of votes disables the tie breaker, but a reload can enable it again. */
     private boolean isByLowest() {
-        return settings.tieBreaker.kind() == TieBreaker.Kind.LOWEST;
+        return settings.tieBreakerAtStart.kind() == TieBreaker.Kind.LOWEST;
     }
 
     /**
