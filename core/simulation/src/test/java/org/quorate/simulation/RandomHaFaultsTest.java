@@ -35,6 +35,12 @@ final class RandomHaFaultsTest {
         FailingSeedSearch.assertNewSeedsPass(120, RunKind.DIFFERENTIAL);
     }
 
+    /** Node 1 never waits and writes alone. It must still tell the witness, which then holds node 2 back. */
+    @Test
+    void aNodeThatNeverWaitsTellsTheWitness() throws InterruptedException {
+        FailingSeedSearch.assertSeedPasses(5_668_500_713_108L, RunKind.HA);
+    }
+
     @Test
     void threadsDoNotMakeARunDependOnChance() {
         Scenario scenario = RandomHaClusterScenario.of(1);

@@ -4,14 +4,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
-import org.quorate.base.WitnessRecord;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.KvStoreUpdate;
@@ -89,12 +87,7 @@ public final class SimulatedPmxcfsProcess {
         writing.connectedBy(PmxcfsGroup.DCDB, groups.connectionTo(PmxcfsGroup.DCDB));
         all.witness()
                 .ifPresent(witness -> writing.witnessedBy((request, caller) -> witness.devices.askWitness(
-                        node.nodeId(),
-                        request,
-                        answer -> scheduler.later(
-                                0,
-                                () -> caller.accept(
-                                        machine.neverWaits() ? Optional.of(WitnessRecord.NONE) : answer)))));
+                        node.nodeId(), request, answer -> scheduler.later(0, () -> caller.accept(answer)))));
         if (all.replicatesStatus()) {
             writing.connectedBy(PmxcfsGroup.KVSTORE, groups.connectionTo(PmxcfsGroup.KVSTORE));
         }
