@@ -41,6 +41,12 @@ final class RandomHaFaultsTest {
         FailingSeedSearch.assertSeedPasses(5_668_500_713_108L, RunKind.HA);
     }
 
+    /** The first master dies before it has given its status a version, and then the network fails. */
+    @Test
+    void aPausedGuestResumesByAStatusWithoutAVersion() throws InterruptedException {
+        FailingSeedSearch.assertSeedPasses(825_782_011, RunKind.HA);
+    }
+
     @Test
     void threadsDoNotMakeARunDependOnChance() {
         Scenario scenario = RandomHaClusterScenario.of(1);

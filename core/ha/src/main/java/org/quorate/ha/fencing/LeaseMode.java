@@ -26,6 +26,7 @@ import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.LeaseObstacle;
 import org.quorate.ha.status.LeaseReport;
 import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeObservation;
 
 /** What one daemon knows about leases: whether the cluster uses them, and what the guard of its node has last said. */
@@ -287,9 +288,14 @@ public final class LeaseMode {
         return lastReport(node).writtenAfter() >= millis;
     }
 
-    /** Returns whether the node has a manager that knows of versions. */
-    boolean reportsVersions(String node) {
-        return reportOf(node).observation().isPresent();
+    /**
+     * Returns whether the status is by Proxmox's master or that of an earlier release. A missing version does not prove that. A master of
+     * this release gives none either until it has heard the other nodes, or while it may have old files.
+     */
+    public boolean isByEarlierMaster(ManagerStatus status) {
+        return status.version.isNone()
+                && (status.masterNode == null
+                        || reportOf(status.masterNode).observation().isEmpty());
     }
 
     /**

@@ -56,18 +56,12 @@ public final class StatusReader {
     private ManagerStatus readFile() {
         ManagerStatus status = env.store().readManagerStatus();
         leases.noteSeen(status.version);
-        Long timestamp = status.version.isNone() && !isWrittenByThisRelease(status) ? status.timestamp : null;
+        // A master of this release that may have old files rewrites them too. That must not make a backup look alive.
+        Long timestamp = leases.isByEarlierMaster(status) ? status.timestamp : null;
         hasUnversionedMaster = timestamp != null
                 && unversionedAt != null
                 && (timestamp > unversionedAt || (hasUnversionedMaster && timestamp.equals(unversionedAt)));
         unversionedAt = timestamp;
         return status;
-    }
-
-    /**
-     * A master of this release that may have old files rewrites them without giving them a version. That must not make a backup look alive.
-     */
-    private boolean isWrittenByThisRelease(ManagerStatus status) {
-        return status.masterNode != null && leases.reportsVersions(status.masterNode);
     }
 }

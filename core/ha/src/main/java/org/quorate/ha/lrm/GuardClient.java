@@ -419,7 +419,7 @@ final class GuardClient {
         // killed.
         Resources resources = env.store().readResources();
         Predicate<String> hasValidToken = sid -> !gate.mayHaveOldFiles()
-                && (!status.version.isNone()
+                && (!leases.isByEarlierMaster(status)
                         || ServiceIds.isHostService(sid)
                         || resources.order().onIsolation(sid) == OnIsolation.FREEZE);
         return services(status, sid -> !isContained() || (gate.admits(sid) && hasValidToken.test(sid)));
