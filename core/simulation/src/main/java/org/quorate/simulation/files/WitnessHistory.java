@@ -60,7 +60,7 @@ final class WitnessHistory {
                 all.progress().disturbedUntil(devices.lastServerStartNanos());
             }
         }
-        if (machines.size() != 2 || machines.stream().anyMatch(SimulatedFileSystem::neverWaits)) {
+        if (machines.size() != 2) {
             diskFaultsWhenAgreed = -1;
         } else if (diskFaults != devices.diskFaults()
                 || !all.isWhole()
