@@ -6,7 +6,7 @@
 
   <groupId>org.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>1.1.1-SNAPSHOT</version>
+  <version>1.2.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Quorate</name>
   <description>Cluster engine and cluster file system, wire-compatible with corosync and pmxcfs.</description>

@@ -12,7 +12,7 @@
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>quorate-embedded</artifactId>
-      <version>1.1.1-SNAPSHOT</version>
+      <version>1.2.0-SNAPSHOT</version>
     </dependency>
   </dependencies>
   <build>

@@ -12,12 +12,12 @@
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>quorate-client</artifactId>
-      <version>1.1.1-SNAPSHOT</version>
+      <version>1.2.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>quorate-testkit</artifactId>
-      <version>1.1.1-SNAPSHOT</version>
+      <version>1.2.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>

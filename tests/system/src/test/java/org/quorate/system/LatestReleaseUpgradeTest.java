@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("soak")
 class LatestReleaseUpgradeTest extends HaLeaseTestBase {
-    private static final String OLD_RELEASE = "d05a687e";
+    private static final String OLD_RELEASE = "e610bb748";
 
     @Override
     String clusterOptions() {
