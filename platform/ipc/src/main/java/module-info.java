@@ -9,4 +9,5 @@ module org.quorate.ipc {
 
     exports org.quorate.ipc.libqb;
     exports org.quorate.ipc.message;
+    exports org.quorate.ipc.pve2;
 }

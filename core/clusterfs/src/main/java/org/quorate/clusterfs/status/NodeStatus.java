@@ -55,6 +55,7 @@ public final class NodeStatus {
     private final Map<String, Sample> samples = new LinkedHashMap<>();
     private final Map<String, String> addresses = new LinkedHashMap<>();
     private final Set<Integer> online = new HashSet<>();
+    private final UnknownOperations unknownOperations = new UnknownOperations();
     private SampleListener sampleListener = SampleListener.NONE;
     private @Nullable ClusterInformation cluster;
     private int clusterVersion;
@@ -89,6 +90,10 @@ public final class NodeStatus {
     /** Returns this node's name. */
     public String node() {
         return node;
+    }
+
+    public UnknownOperations unknownOperations() {
+        return unknownOperations;
     }
 
     ClusterLog clusterLog() {

@@ -12,7 +12,10 @@ public final class ObservedFiles {
     public static final List<String> NAMES = List.of(
             "corosync.conf",
             "corosync.conf.new",
+            "cluster-id",
             "storage.cfg",
+            "multipath.cfg",
+            "multipath-overrides.conf",
             "user.cfg",
             "domains.cfg",
             "notifications.cfg",
@@ -49,6 +52,7 @@ public final class ObservedFiles {
             "sdn/.running-config",
             "virtual-guest/cpu-models.conf",
             "virtual-guest/profiles.cfg",
+            "virtual-guest/used-guest-ids",
             "firewall/cluster.fw",
             "mapping/directory.cfg",
             "mapping/pci.cfg",

@@ -10,8 +10,8 @@ final class GuestPropertyCache {
     /** Proxmox's daemons ask for only a few different lists of names. */
     private static final int MOST_TABLES = 4;
 
-    /** A longer answer does not fit into the buffer of Proxmox's clients. */
-    private static final int MOST_BYTES = 1 << 20;
+    /** A longer answer is built again for each request. This is enough for the usual properties of 25,000 guests. */
+    private static final int MOST_BYTES = 4 << 20;
 
     private final SequencedMap<List<String>, GuestPropertyTable> tables = new LinkedHashMap<>();
 

@@ -53,17 +53,14 @@ final class GuestPropertyFinder {
     }
 
     /**
-     * Searches the main section of a file; snapshot sections are ignored. If a name is repeated, the last value wins,
-     * but reading stops once there are as many repetitions as requested names. pmxcfs does the same, and clients may
-     * depend on it.
+     * Searches the main section of a file; snapshot sections are ignored. If a name is repeated, the last value wins.
      *
      * @return the value at the first position of each name, or null
      */
     private @Nullable String[] find(byte[] file) {
         @Nullable String[] values = new String[nameBytes.length];
-        int repetitions = 0;
         int start = 0;
-        while (start < file.length && file[start] != '[' && repetitions < values.length) {
+        while (start < file.length && file[start] != '[') {
             int colon = start;
             while (colon < file.length && file[colon] != ':' && file[colon] != '\n') {
                 colon++;
@@ -74,7 +71,6 @@ final class GuestPropertyFinder {
             }
             int position = colon > start && colon < end - 1 ? positionOf(file, start, colon) : -1;
             if (position >= 0) {
-                repetitions += values[position] == null ? 0 : 1;
                 values[position] = escaped(trimmed(new String(file, colon + 1, end - colon - 1, ISO_8859_1)));
             }
             start = end + 1;

@@ -12,26 +12,26 @@ final class GuestPropertyRequestDecoder {
     private static final int NAME = 4;
     private static final int NAMES = 5;
 
+    /** The lengths of the shortest requests for one and for many properties. The methods must not be given shorter ones. */
+    static final int SHORTEST_ONE = NAME + 1;
+
+    static final int SHORTEST_MANY = NAMES + 2;
+
     private GuestPropertyRequestDecoder() {}
 
-    /** Returns the unsigned VMID, where 0 means all guests, or empty if it is missing or invalid. */
+    /** Returns the unsigned VMID, where 0 means all guests, or empty if it is invalid. */
     static Optional<Long> vmid(byte[] data) {
-        long vmid = data.length < NAME ? 1 : Integer.toUnsignedLong(Endian.LITTLE.getInt(data, 0));
+        long vmid = Integer.toUnsignedLong(Endian.LITTLE.getInt(data, 0));
         return vmid > 0 && vmid < 100 ? Optional.empty() : Optional.of(vmid);
     }
 
-    /** Returns the single property name, or empty if there is none. */
+    /** Returns the single property name, which is never invalid. */
     static Optional<List<String>> one(byte[] data) {
-        return data.length == NAME
-                ? Optional.empty()
-                : Optional.of(List.of(new String(NulTerminatedFields.untilNul(data, NAME, data.length), ISO_8859_1)));
+        return Optional.of(List.of(new String(NulTerminatedFields.untilNul(data, NAME, data.length), ISO_8859_1)));
     }
 
     /** Returns the property names, or empty if their number differs from the declared count or a name is invalid. */
     static Optional<List<String>> many(byte[] data) {
-        if (data.length <= NAMES + 1) {
-            return Optional.empty();
-        }
         int count = Byte.toUnsignedInt(data[NAME]);
         List<String> names = new ArrayList<>();
         int at = NAMES;

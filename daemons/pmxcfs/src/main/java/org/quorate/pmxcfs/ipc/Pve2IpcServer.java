@@ -96,12 +96,17 @@ public final class Pve2IpcServer implements AutoCloseable {
             Consumer<Throwable> onFailure)
             throws PosixException {
         Pve2IpcServer server = new Pve2IpcServer(
-                name, sockets, new Service(new Pve2RequestHandler(files, log), group, log), log, onFailure);
+                name,
+                sockets,
+                new Service(new Pve2RequestHandler(files, log), new PendingChunks(), group, log),
+                log,
+                onFailure);
         server.thread.start();
         return server;
     }
 
-    private record Service(Pve2RequestHandler requests, int group, LogSink log) implements IpcService {
+    private record Service(Pve2RequestHandler requests, PendingChunks pending, int group, LogSink log)
+            implements IpcService {
         @Override
         public int admit(PeerCredentials client) {
             if (Pve2AccessLevel.of(client, group) != null) {
@@ -125,7 +130,7 @@ public final class Pve2IpcServer implements AutoCloseable {
             if (access == null) {
                 throw new IllegalStateException("a client that was not admitted is connected");
             }
-            return new Pve2ClientSession(connection, access, requests, log);
+            return new Pve2ClientSession(connection, access, requests, pending, log);
         }
     }
 

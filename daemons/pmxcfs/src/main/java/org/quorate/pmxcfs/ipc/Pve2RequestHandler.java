@@ -17,6 +17,8 @@ import org.quorate.clusterfs.tree.FileName;
 import org.quorate.clusterfs.tree.Guest;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
+import org.quorate.ipc.pve2.Pve2Chunk;
+import org.quorate.ipc.pve2.Pve2Client;
 import org.quorate.pmxcfs.files.FileService;
 import org.quorate.pmxcfs.files.FileService.View;
 import org.quorate.pmxcfs.files.LogLine;
@@ -31,13 +33,13 @@ final class Pve2RequestHandler {
     private static final int GET_CONFIG = 6;
     private static final int LOG_CLUSTER_MSG = 7;
     private static final int GET_CLUSTER_LOG = 8;
+    private static final int UNUSED = 9;
     private static final int GET_RRD_DUMP = 10;
     private static final int GET_GUEST_CONFIG_PROPERTY = 11;
     private static final int VERIFY_TOKEN = 12;
     private static final int GET_GUEST_CONFIG_PROPERTIES = 13;
 
     private static final int ENOMEM = org.quorate.posix.Errno.ENOMEM;
-    private static final int ECHRNG = 44;
 
     private static final int NAME_FIELD = 256;
     private static final int LOG_USER = 16;
@@ -70,11 +72,26 @@ final class Pve2RequestHandler {
             case GET_CONFIG -> file(data, access);
             case LOG_CLUSTER_MSG -> log(data, access, pid);
             case GET_CLUSTER_LOG -> clusterLog(data);
-            case GET_GUEST_CONFIG_PROPERTY -> properties(data, GuestPropertyRequestDecoder::one);
-            case GET_GUEST_CONFIG_PROPERTIES -> properties(data, GuestPropertyRequestDecoder::many);
+            case GET_GUEST_CONFIG_PROPERTY ->
+                properties(data, GuestPropertyRequestDecoder.SHORTEST_ONE, GuestPropertyRequestDecoder::one);
+            case GET_GUEST_CONFIG_PROPERTIES ->
+                properties(data, GuestPropertyRequestDecoder.SHORTEST_MANY, GuestPropertyRequestDecoder::many);
             case VERIFY_TOKEN -> verify(data);
-            default -> Pve2Response.refused(ECHRNG);
+            // Proxmox's pmxcfs refuses these too, so they are no sign of a newer client.
+            case UNUSED, Pve2Chunk.NEXT -> Pve2Response.refused(Pve2Client.UNKNOWN_OPERATION);
+            default -> unknown(id, pid);
         };
+    }
+
+    private Pve2Response unknown(int id, int pid) {
+        if (service.askInline(view -> view.status().unknownOperations().add(id))) {
+            log.log(
+                    Domain.IPCS,
+                    Level.WARNING,
+                    "refused the unknown IPC operation %d of process %d; a newer Proxmox VE may need a newer Quorate"
+                            .formatted(id, pid));
+        }
+        return Pve2Response.refused(Pve2Client.UNKNOWN_OPERATION);
     }
 
     private Pve2Response text(byte[] data, Function<View, String> text) {
@@ -192,8 +209,8 @@ final class Pve2RequestHandler {
 
     // ---- guests
 
-    private Pve2Response properties(byte[] data, Function<byte[], Optional<List<String>>> names) {
-        Optional<Long> vmid = GuestPropertyRequestDecoder.vmid(data);
+    private Pve2Response properties(byte[] data, int shortest, Function<byte[], Optional<List<String>>> names) {
+        Optional<Long> vmid = data.length < shortest ? Optional.empty() : GuestPropertyRequestDecoder.vmid(data);
         if (vmid.isEmpty()) {
             return Pve2Response.refused(Errno.EINVAL);
         }

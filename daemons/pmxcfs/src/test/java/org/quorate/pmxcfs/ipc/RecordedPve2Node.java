@@ -156,7 +156,7 @@ final class RecordedPve2Node implements AutoCloseable {
         public void tick() {}
     }
 
-    private void directories(String... paths) {
+    void directories(String... paths) {
         for (String path : paths) {
             assertThat(thread.change(new Operation.MakeDirectory(TreePath.of(path)))
                             .isOk())

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.base.wire.Endian;
 import org.quorate.clusterfs.message.KvStoreUpdate;
 import org.quorate.clusterfs.message.LogEntry;
+import org.quorate.posix.Errno;
 
 /** Replays recorded client requests, and compares the answers with those of pmxcfs (spec 60 §7). */
 class RecordedRequestsTest {
@@ -72,7 +73,11 @@ class RecordedRequestsTest {
     private static String comparable(int id, byte[] data) {
         String text = new String(data, UTF_8);
         return switch (id) {
-            case 1 -> sorted(text.replaceAll("(\"[^\"]+\"): \\d+", "$1: N").replaceAll("}?,?\n", "\n"));
+            // The recording is of pmxcfs 9.1.6, which observed four files less.
+            case 1 ->
+                sorted(text.replaceAll("\"(cluster-id|multipath.*|.*/used-guest-ids)\": \\d+,\n", "")
+                        .replaceAll("(\"[^\"]+\"): \\d+", "$1: N")
+                        .replaceAll("}?,?\n", "\n"));
             case 2 -> text.replaceFirst("\"version\": \\d+", "\"version\": N");
             case 3 ->
                 sorted(text.replaceAll("\"version\": \\d+", "\"version\": N").replaceAll("}}?,?\n", "}\n"));
@@ -104,7 +109,12 @@ class RecordedRequestsTest {
             node.file("nodes/pxn1/lxc/200.conf", "hostname: ct\nlock: mounted");
 
             assertThat(replay(node, "root", Pve2AccessLevel.FULL)).isEqualTo(100);
-            assertThat(lines).containsExactly("clog_pack: assertion 'priority < 8' failed");
+            assertThat(lines)
+                    .map(line -> line.replaceFirst(" of process .*", ""))
+                    .containsExactly(
+                            "clog_pack: assertion 'priority < 8' failed",
+                            "refused the unknown IPC operation 0",
+                            "refused the unknown IPC operation 99");
             assertThat(node.sent())
                     .filteredOn(sent -> sent.subtype() == LogEntry.SUBTYPE)
                     .hasSize(6);
@@ -125,7 +135,26 @@ class RecordedRequestsTest {
             node.file(
                     "nodes/pxn1/qemu-server/100.conf",
                     "lock: a\nlock: b\nlock: c\nempty:\nsp:   \n tags: x\nnotag\n[snap]\ntags: y\n");
-            assertThat(replay(node, "properties", Pve2AccessLevel.FULL)).isEqualTo(6);
+            assertThat(replay(node, "properties", Pve2AccessLevel.FULL)).isEqualTo(4);
+            assertThat(ask(node, 11, "d\0\0\0lock\0").data()).asString().isEqualTo("{\n\"100\":{\"lock\": \"c\"}\n}\n");
+            assertThat(ask(node, 13, "d\0\0\0\2lock\0sp\0").data())
+                    .asString()
+                    .isEqualTo("{\n\"100\":{\"lock\": \"c\",\"sp\": \" \"}\n}\n");
+        }
+    }
+
+    private Pve2Response ask(RecordedPve2Node node, int operation, String data) {
+        return new Pve2RequestHandler(node.service(), (domain, level, text) -> lines.add(text))
+                .answer(operation, data.getBytes(UTF_8), Pve2AccessLevel.FULL, PID);
+    }
+
+    @Test
+    void aShortRequestForPropertiesIsInvalidEvenForAnUnknownGuest() throws Exception {
+        try (RecordedPve2Node node = new RecordedPve2Node()) {
+            assertThat(ask(node, 11, "d\0\0\0").error()).isEqualTo(-Errno.EINVAL);
+            assertThat(ask(node, 13, "d\0\0\0\1\0").error()).isEqualTo(-Errno.EINVAL);
+            assertThat(ask(node, 11, "d\0\0\0a\0").error()).isEqualTo(-Errno.ENOENT);
+            assertThat(ask(node, 13, "d\0\0\0\1a\0").error()).isEqualTo(-Errno.ENOENT);
         }
     }
 

@@ -28,7 +28,7 @@ public final class IpcMessageHeader {
         return message;
     }
 
-    static byte[] response(int id, int size, int error) {
+    public static byte[] response(int id, int size, int error) {
         byte[] message = request(id, size);
         Endian.LITTLE.putInt(message, ERROR, error);
         return message;

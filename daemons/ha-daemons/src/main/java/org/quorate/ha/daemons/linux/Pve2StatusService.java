@@ -8,18 +8,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.ha.HaException;
-import org.quorate.ipc.libqb.IpcClient;
-import org.quorate.ipc.libqb.IpcSettings;
-import org.quorate.ipc.message.IpcMessageHeader;
+import org.quorate.ipc.pve2.Pve2Client;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 
-/** Asks the service {@code pve2} of this machine. Each request has its own connection, so a restart of pmxcfs leaves nothing stale. */
+/** Asks the service {@code pve2} of this machine. */
 public final class Pve2StatusService implements StatusService {
     private static final int GET_STATUS = 5;
     private static final int GET_GUEST_CONFIG_PROPERTIES = 13;
     private static final int FIELD_BYTES = 256;
-    private static final Duration ANSWER_TIME = Duration.ofSeconds(5);
+    private static final Pve2Client PMXCFS = new Pve2Client(null, Duration.ofSeconds(5));
 
     public Pve2StatusService() {}
 
@@ -45,24 +43,12 @@ public final class Pve2StatusService implements StatusService {
     }
 
     private static Optional<String> call(int id, ByteBuffer data) {
-        byte[] request = IpcMessageHeader.request(id, IpcMessageHeader.REQUEST_BYTES + data.capacity());
-        data.get(0, request, IpcMessageHeader.REQUEST_BYTES, data.capacity());
-        try (IpcClient client = IpcClient.connect("pve2", IpcSettings.CLIENT_BUFFER_BYTES, null)) {
-            byte[] response = new byte[client.bufferBytes()];
-            int length = client.call(request, request.length, response, ANSWER_TIME.toNanos());
-            if (length < IpcMessageHeader.RESPONSE_BYTES) {
-                throw new PosixException("pve2", length < 0 ? -length : Errno.EBADMSG);
-            }
-            int error = -IpcMessageHeader.error(response, 0);
-            if (error == Errno.ENOENT) {
+        try {
+            return Optional.of(new String(PMXCFS.call(id, data.array()), UTF_8).replace("\0", ""));
+        } catch (PosixException e) {
+            if (e.errno() == Errno.ENOENT) {
                 return Optional.empty();
             }
-            if (error != 0) {
-                throw new PosixException("pve2", error);
-            }
-            int start = IpcMessageHeader.RESPONSE_BYTES;
-            return Optional.of(new String(response, start, length - start, UTF_8).replace("\0", ""));
-        } catch (PosixException e) {
             throw new HaException("pmxcfs did not answer - " + e.errnoText(), e);
         }
     }
