@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** An affinity rule of rules.cfg. */
 public sealed interface Rule {
@@ -20,13 +21,16 @@ public sealed interface Rule {
      * @param priorities by node, from 0 up; a higher priority is preferred
      * @param strict whether the nodes that are not preferred are forbidden
      * @param positive false if the rule prefers all nodes but the listed ones
+     * @param isUnderstood false if the rule has an unknown key. That may invert it, as {@code affinity} did when Proxmox added it, so
+     *     the rule decides where a service goes, but drives none off its node.
      */
     record NodeAffinity(
             String id,
             SortedSet<String> resources,
             SortedMap<String, Integer> priorities,
             boolean strict,
-            boolean positive)
+            boolean positive,
+            boolean isUnderstood)
             implements Rule {
         public boolean prefers(String node) {
             return priorities.containsKey(node) == positive;
@@ -51,13 +55,21 @@ public sealed interface Rule {
 
     /** Returns the rules of the file that are in force. The key {@code disable} turns a rule off even with the value 0. */
     static List<Rule> enabledIn(SectionFile rules) {
+        Set<String> withUnknownKeys = rules.blocks().stream()
+                .filter(block -> !block.extras().stream().allMatch(SectionReader::isRemark))
+                .flatMap(block -> block.sections().stream().map(Section::id))
+                .collect(Collectors.toSet());
         return rules.sections().stream()
                 .filter(section -> section.get("disable").isEmpty())
-                .map(Rule::of)
+                .map(section -> of(section, !withUnknownKeys.contains(section.id())))
                 .toList();
     }
 
     static Rule of(Section section) {
+        return of(section, true);
+    }
+
+    private static Rule of(Section section, boolean isUnderstood) {
         SortedSet<String> resources =
                 new TreeSet<>(PropertyValues.list(section.get("resources").orElse("")));
         boolean positive = section.get("affinity").orElse("positive").equals("positive");
@@ -67,7 +79,8 @@ public sealed interface Rule {
                         resources,
                         PropertyValues.priorities(section.get("nodes").orElse("")),
                         section.flag("strict", false),
-                        positive)
+                        positive,
+                        isUnderstood)
                 : new ResourceAffinity(section.id(), resources, positive);
     }
 }
