@@ -78,6 +78,11 @@ public final class PmxcfsNode implements AutoCloseable {
         build = next;
     }
 
+    /** Returns whether this is the build under test. Older ones also give EBUSY for a change that may still be applied. */
+    public boolean isCurrent() {
+        return original == null && build.equals(QuorateBuild.CURRENT);
+    }
+
     /** Makes pmxcfs keep no RRD files, from its next start on. */
     public void disableRrd() {
         standingFlags = List.of("--no-rrd");

@@ -11,7 +11,7 @@ public sealed interface ReplicationEvent {
     record ChecksumMismatch() implements ReplicationEvent {}
 
     /**
-     * Callers received EBUSY because their changes were not applied in time.
+     * Callers received EBUSY or EIO because their changes were not applied in time.
      *
      * @param nodeIds the unsigned IDs of the nodes that the line names as the cause; empty if it names none
      */

@@ -161,7 +161,9 @@ final class AppendCoordinator {
 
     private void giveUp(int number, Append append, Result result) {
         if (own.remove(number, append)) {
-            append.caller.accept(result);
+            // Only the announcement is in doubt after EIO. The data has not been sent, and never will be.
+            boolean isUnsent = result.errno() == Errno.EIO && !tree.hasFailed();
+            append.caller.accept(isUnsent ? Result.refused(Errno.EBUSY) : result);
         }
     }
 
@@ -270,7 +272,7 @@ final class AppendCoordinator {
                 // The data was written, and the file has been removed since.
                 end(number, append, Result.written(append.data.length));
             } else {
-                end(number, append, result);
+                end(number, append, append.intended == null ? result : result.afterEarlierChange());
             }
         });
     }
@@ -353,6 +355,7 @@ final class AppendCoordinator {
             }
         }
         List.copyOf(files.keySet()).forEach(this::advance);
-        expired.forEach(append -> append.caller.accept(Result.refused(Errno.EBUSY)));
+        expired.forEach(
+                append -> append.caller.accept(Result.refused(append.written == null ? Errno.EBUSY : Errno.EIO)));
     }
 }

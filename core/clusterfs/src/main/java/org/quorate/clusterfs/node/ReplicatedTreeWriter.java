@@ -104,7 +104,7 @@ public final class ReplicatedTreeWriter implements Writing {
         this.clock = clock;
         this.log = log;
         this.replicatedTree = new TreeReplication(tree, new Votes(), confListener, log);
-        this.appends = new AppendCoordinator(tree, this::change, this::appendUnlessMixed);
+        this.appends = new AppendCoordinator(tree, this::submit, this::appendUnlessMixed);
         replicatedTree.setDeliveryListener(appends::delivering);
         applications.put(PmxcfsGroup.DCDB, replicatedTree);
         applications.put(PmxcfsGroup.KVSTORE, new StatusReplication(status, address, log));
@@ -189,6 +189,24 @@ public final class ReplicatedTreeWriter implements Writing {
 
     @Override
     public void change(Operation operation, Consumer<Result> caller) {
+        submit(operation, loggingDoubt(operation, caller));
+    }
+
+    /** Returns a caller that first logs an unknown outcome. A failed store also gives EIO, and has its own log line. */
+    private Consumer<Result> loggingDoubt(Operation operation, Consumer<Result> caller) {
+        return result -> {
+            if (result.errno() == Errno.EIO && !tree.hasFailed()) {
+                log.log(
+                        Domain.DCDB,
+                        Level.WARNING,
+                        "could not confirm the %s of '%s', other nodes might have applied it"
+                                .formatted(operation.noun(), operation.path()));
+            }
+            caller.accept(result);
+        };
+    }
+
+    private void submit(Operation operation, Consumer<Result> caller) {
         switch (admission.decide(operation, quorate, clock.get().elapsed())) {
             case WriteAdmission.Send(List<Operation> _, Operation.Write write)
             when write.isAtomicAppend() -> caller.accept(Result.refused(Errno.EFBIG));
@@ -201,7 +219,8 @@ public final class ReplicatedTreeWriter implements Writing {
     }
 
     @Override
-    public void append(TreePath path, byte[] data, Consumer<Result> caller) {
+    public void append(TreePath path, byte[] data, Consumer<Result> appender) {
+        Consumer<Result> caller = loggingDoubt(Operation.Write.atomicAppend(path, data), appender);
         // The holder of a turn from a mixed group may still correct the file, and that would cut off an atomic append.
         if (appends.hasTurns(path) || !appendUnlessMixed(path, data, caller)) {
             appendInTurn(path, data, caller);

@@ -26,7 +26,8 @@ public interface Writing {
     /**
      * Changes the tree.
      *
-     * @param caller receives the result on the same thread, now or later
+     * @param caller receives the result on the same thread, now or later. After EACCES or EBUSY the change is never applied. After
+     *     EIO or EPERM it may still be
      */
     void change(Operation operation, Consumer<Result> caller);
 

@@ -94,7 +94,7 @@ final class ChangeCommitter {
 
     /**
      * Starts a term after the log has been replaced at the end of an exchange. Callers whose changes are no longer
-     * pending get EBUSY, because their result is unknown.
+     * pending get EIO, because their result is unknown.
      */
     void begin(WriteAuthority ofTerm) {
         authority = ofTerm;
@@ -115,7 +115,7 @@ final class ChangeCommitter {
         }
         List<Long> lost = new ArrayList<>();
         callers.entrySet().removeIf(caller -> !pending.contains(caller.getKey()) && lost.add(caller.getValue()));
-        lost.forEach(count -> machine.answer(count, Result.refused(Errno.EBUSY)));
+        lost.forEach(count -> machine.answer(count, Result.refused(Errno.EIO)));
     }
 
     /** Starts acknowledging, now that all members have adopted the term. */
@@ -328,7 +328,7 @@ final class ChangeCommitter {
                 }
             } finally {
                 if (count != null) {
-                    machine.answer(count, files.quorum().isQuorate() ? delivery.result() : Result.refused(Errno.EBUSY));
+                    machine.answer(count, files.quorum().isQuorate() ? delivery.result() : Result.refused(Errno.EIO));
                 }
             }
             machine.end(delivery.next());

@@ -636,14 +636,14 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
                 && round.wasLogged(message.sender(), message.message().count())) {
             // This member missed the end of an earlier exchange, after which the others took the message from their
             // queues.
-            machine.answer(message, Result.refused(Errno.EBUSY));
+            machine.answer(message, Result.refused(Errno.EIO));
         } else if (phase == Phase.TERM) {
             logged.put(message.sender(), message.message().count());
             store(() -> committer.append(new ProposedChange(message.sender(), message.message())));
         } else {
             // Quorum was gained after the hellos. Every member drops the change, and the exchange that has been
             // requested begins a term.
-            machine.answer(message, Result.refused(Errno.EBUSY));
+            machine.answer(message, Result.refused(Errno.EIO));
         }
     }
 
@@ -691,7 +691,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     @Override
     public void giveUp() {
-        committer.answerAll(Errno.EBUSY);
+        committer.answerAll(Errno.EIO);
         fsync.giveUp();
     }
 

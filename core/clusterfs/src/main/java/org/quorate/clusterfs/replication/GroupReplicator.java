@@ -190,19 +190,23 @@ public final class GroupReplicator {
         if (isReady()) {
             lastReady = time.elapsed();
         }
-        int expired = calls.expire(clockReading.elapsed() - answerWithin);
+        logExpired(Errno.EIO, calls.expireSent(clockReading.elapsed() - answerWithin));
+        logExpired(Errno.EBUSY, calls.expireUnsent(clockReading.elapsed() - answerWithin));
+        if (joined) {
+            machine.tick();
+        }
+        leaveIfOut();
+    }
+
+    private void logExpired(Errno reason, int expired) {
         if (expired > 0) {
             WaitReason waitReason = machine.waitReason();
             machine.log(
                     new ReplicationEvent.CallersTimedOut(waitReason.nodeIds()),
                     Level.WARNING,
-                    "returned EBUSY to %d requests after waiting %d s: %s"
-                            .formatted(expired, answerWithin, waitReason.text()));
+                    "returned %s to %d requests after waiting %d s: %s"
+                            .formatted(reason, expired, answerWithin, waitReason.text()));
         }
-        if (joined) {
-            machine.tick();
-        }
-        leaveIfOut();
     }
 
     /**
@@ -211,7 +215,7 @@ public final class GroupReplicator {
      *
      * @param body must not be modified afterwards
      * @param caller receives the result within the {@linkplain #setAnswerWithin call timeout}. The result is EBUSY if the
-     *     message was not seen to be applied; a message that was already sent may still be applied
+     *     message was never sent, and EIO if it was sent and may still be applied
      */
     public void send(int subtype, byte[] body, ClockReading time, Consumer<Result> caller) {
         setTime(time);

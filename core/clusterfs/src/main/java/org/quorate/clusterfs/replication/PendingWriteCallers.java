@@ -3,7 +3,6 @@ package org.quorate.clusterfs.replication;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.TreeMap;
@@ -12,7 +11,10 @@ import java.util.stream.Stream;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Result;
 
-/** The callers on this node that wait for the result of a message, whether it has been sent or not. */
+/**
+ * The callers on this node that wait for the result of a message, whether it has been sent or not. A call that fails without a result
+ * gets EBUSY only if it was never sent. Otherwise it gets EIO, because other members may apply its message (spec 60 §4.7).
+ */
 final class PendingWriteCallers {
     /** A message to send, and the caller that waits for its result. */
     record Call(int subtype, byte[] body, long since, Consumer<Result> caller) {}
@@ -73,20 +75,20 @@ final class PendingWriteCallers {
         }
     }
 
-    /** Fails all calls, sent or held back, with EBUSY. */
+    /** Fails all calls, sent or held back. */
     void abort() {
         int _ = refuseUnsent(Errno.EBUSY);
         abortSent();
     }
 
     /**
-     * Fails the sent calls with EBUSY, because their messages will no longer be delivered here. Unsent calls can still
+     * Fails the sent calls, because their messages will no longer be delivered here. Unsent calls can still
      * be sent later.
      */
     void abortSent() {
         List<Call> waiting = new ArrayList<>(sent.values());
         sent.clear();
-        answerAll(waiting, Errno.EBUSY);
+        answerAll(waiting, Errno.EIO);
     }
 
     /** Fails the unsent calls, which will never be sent, and returns their number. */
@@ -96,23 +98,20 @@ final class PendingWriteCallers {
         return waiting.size();
     }
 
-    /**
-     * Fails the calls that have waited since {@code deadline} or earlier, and returns their number. Expired calls that
-     * were not sent yet never will be.
-     */
-    int expire(long deadline) {
+    /** Fails the sent calls that have waited since {@code deadline} or earlier, and returns their number. */
+    int expireSent(long deadline) {
+        return expire(sent.values(), deadline, Errno.EIO);
+    }
+
+    /** Does the same for the unsent calls, which then will never be sent. */
+    int expireUnsent(long deadline) {
+        return expire(unsent, deadline, Errno.EBUSY);
+    }
+
+    private static int expire(Collection<Call> calls, long deadline, Errno reason) {
         List<Call> expired = new ArrayList<>();
-        for (Collection<Call> calls : List.of(sent.values(), unsent)) {
-            Iterator<Call> each = calls.iterator();
-            while (each.hasNext()) {
-                Call call = each.next();
-                if (call.since() <= deadline) {
-                    expired.add(call);
-                    each.remove();
-                }
-            }
-        }
-        answerAll(expired, Errno.EBUSY);
+        calls.removeIf(call -> call.since() <= deadline && expired.add(call));
+        answerAll(expired, reason);
         return expired.size();
     }
 

@@ -268,7 +268,7 @@ final class ReplicationStateMachine {
     /**
      * Resends this member's queued messages, which a new member has not seen. Messages are not resent if a member that
      * left, and may be back, could have applied them: applying them twice would undo what others wrote in between.
-     * Their callers get EBUSY, because the outcome is unknown.
+     * Their callers get EIO, because the outcome is unknown.
      */
     private boolean resend() {
         if (held.mayBeAppliedElsewhere()) {
@@ -278,7 +278,7 @@ final class ReplicationStateMachine {
                             .formatted(held.size()));
             for (SyncMessageQueue.Held message : held.take()) {
                 if (message.sender().equals(self)) {
-                    owner.applied(message.message().count(), Result.refused(Errno.EBUSY));
+                    owner.applied(message.message().count(), Result.refused(Errno.EIO));
                 }
             }
             return true;
@@ -349,11 +349,11 @@ final class ReplicationStateMachine {
     }
 
     /**
-     * Answers the callers of this member's held-back messages with EBUSY. Without quorum the outcome of those messages
+     * Answers the callers of this member's held-back messages with EIO. Without quorum the outcome of those messages
      * is unknown.
      */
     void giveUpHeld() {
-        held.from(self).forEach(message -> owner.applied(message.message().count(), Result.refused(Errno.EBUSY)));
+        held.from(self).forEach(message -> owner.applied(message.message().count(), Result.refused(Errno.EIO)));
         policy.giveUp();
     }
 
@@ -361,7 +361,7 @@ final class ReplicationStateMachine {
     void applyNow(SyncMessageQueue.Held message) {
         DeliveryOutcome delivery = replicatedState.deliver(message.sender(), message.message(), view);
         boolean isKept = !delivery.result().isOk() || replicatedState.isAcknowledged(members.synced());
-        answer(message, isKept ? delivery.result() : Result.refused(Errno.EBUSY));
+        answer(message, isKept ? delivery.result() : Result.refused(Errno.EIO));
         end(delivery.next());
     }
 

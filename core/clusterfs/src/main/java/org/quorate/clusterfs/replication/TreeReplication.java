@@ -302,7 +302,7 @@ public final class TreeReplication implements ReplicatedState {
         }
         if (!quorum.holdsWith(members)) {
             log(Level.NOTICE, "received write while most nodes are not in the process group - trigger resync");
-            return DeliveryOutcome.rejoin(Errno.EBUSY);
+            return DeliveryOutcome.rejoin(Errno.EIO);
         }
         if (TreeOperationCodec.decode(message.subtype(), message.body())
                 instanceof Decoded.Malformed<Operation>(String reason)) {

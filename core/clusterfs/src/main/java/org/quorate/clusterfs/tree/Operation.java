@@ -8,6 +8,17 @@ public sealed interface Operation {
     /** Returns the affected path; for a rename, the old path. */
     TreePath path();
 
+    /** Returns what a log line calls this operation. */
+    default String noun() {
+        return switch (this) {
+            case MakeDirectory _, Create _ -> "creation";
+            case Write _ -> "write";
+            case SetMtime _ -> "mtime update";
+            case Rename _ -> "rename";
+            case Delete _, UnlockRequest _, Unlock _ -> "removal";
+        };
+    }
+
     record MakeDirectory(TreePath path) implements Operation {}
 
     record Create(TreePath path) implements Operation {}

@@ -19,6 +19,14 @@ public record Result(@Nullable Errno errno, int count) {
         return new Result(errno, 0);
     }
 
+    /**
+     * Returns this result of a later step for a caller whose earlier step has changed the tree. EBUSY and EACCES would tell that
+     * caller that nothing has changed.
+     */
+    public Result afterEarlierChange() {
+        return errno == Errno.EBUSY || errno == Errno.EACCES ? refused(Errno.EIO) : this;
+    }
+
     public boolean isOk() {
         return errno == null;
     }

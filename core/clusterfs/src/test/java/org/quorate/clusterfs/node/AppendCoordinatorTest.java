@@ -233,6 +233,23 @@ class AppendCoordinatorTest {
         assertThat(results).containsExactly(Result.refused(Errno.EACCES));
     }
 
+    /** The group stalls after some messages, and goes on when the append has timed out. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void anAppendThatTimesOutIsBusyOnlyIfItsDataWasNotSent(int delivered) {
+        append(group.member(1), "one\n");
+        group.deliverAll();
+        results.clear();
+        append(group.member(1), "held\n");
+        append(group.member(2), "two\n");
+        group.deliverNext();
+        IntStream.range(0, delivered).forEach(i -> group.deliverNext());
+        IntStream.range(0, 30).forEach(i -> group.tick());
+        group.deliverAll();
+        assertThat(results).containsExactly(Result.refused(Errno.EIO), Result.refused(Errno.EBUSY));
+        assertThat(content()).isEqualTo("begin\none\nheld\n");
+    }
+
     /** Nodes join and leave meanwhile. Every acknowledged append appears exactly once, and none is torn. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

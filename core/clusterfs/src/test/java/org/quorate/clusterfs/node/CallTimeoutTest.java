@@ -15,6 +15,7 @@ import org.quorate.clusterfs.tree.TreePath;
 class CallTimeoutTest extends SteppedGroupTestBase {
     private static final RingTimeouts OF_32_NODES = new RingTimeouts(22_500, 27_000);
     private static final Result BUSY = Result.refused(Errno.EBUSY);
+    private static final Result UNKNOWN = Result.refused(Errno.EIO);
 
     private void stall(int seconds) {
         for (int i = 0; i < seconds; i++) {
@@ -38,7 +39,10 @@ class CallTimeoutTest extends SteppedGroupTestBase {
         stall(seconds - 1);
         assertThat(results).isEmpty();
         stall(1);
-        assertThat(results).containsExactly(BUSY, BUSY);
+        assertThat(results).containsExactly(UNKNOWN, BUSY);
+        assertThat(a.lines)
+                .anyMatch(line ->
+                        line.endsWith("could not confirm the creation of 'new', other nodes might have applied it"));
         assertThat(a.lines)
                 .filteredOn(line -> line.contains("after waiting " + seconds + " s"))
                 .hasSize(2);

@@ -340,7 +340,7 @@ class MergeHazardsTest {
                 .isEqualTo("one\n");
     }
 
-    /** The ring broke while node 1 was writing. No other node got the change, and its caller got EBUSY. */
+    /** The ring broke while node 1 was writing. No other node got the change, and its caller got EIO. */
     @Test
     void aRepairHoldsAgainstAChangeThatWasNeverCommitted() throws Exception {
         Member c = group.member(3);

@@ -159,7 +159,7 @@ class ReplicatedTreeWriterTest {
         assertThat(results).isEmpty();
         node.quorumChanged(RING, false, WriteQuorumRule.ofRing(CLUSTER));
 
-        assertThat(results).containsExactly(Result.refused(Errno.EBUSY));
+        assertThat(results).containsExactly(Result.refused(Errno.EIO));
     }
 
     /** corosync was restarted, and the node is quorate again but not yet in the group. */

@@ -78,7 +78,7 @@ class SafeDeliveryTest extends SteppedGroupTestBase {
         assertThat(files(c)).isEmpty();
         assertThat(results).isEmpty();
         form(false, c);
-        assertThat(results).hasSize(14).containsOnly(Result.refused(Errno.EBUSY));
+        assertThat(results).hasSize(14).containsOnly(Result.refused(Errno.EIO));
 
         form(true, a, b);
         write(a, "lock");
@@ -137,7 +137,7 @@ class SafeDeliveryTest extends SteppedGroupTestBase {
         write(a, "new");
         group.pass(31);
 
-        assertThat(results).containsExactly(Result.refused(Errno.EBUSY));
+        assertThat(results).containsExactly(Result.refused(Errno.EIO));
         assertThat(files(a)).isEmpty();
         assertThat(a.lines).anyMatch(line -> line.contains("no acknowledgement received from 2/1002, 3/1003"));
     }

@@ -137,7 +137,7 @@ class SickMemberTest extends SteppedGroupTestBase {
         group.evict(b);
         group.formIn(ALL, a, c);
         group.formIn(ALL, a, b, c);
-        assertThat(results).containsExactly(Result.refused(Errno.EBUSY), Result.OK);
+        assertThat(results).containsExactly(Result.refused(Errno.EIO), Result.OK);
         assertThat(files(a, b, c)).containsExactly("delivered", "refused");
         assertThat(b.kept).isEmpty();
     }

@@ -231,10 +231,14 @@ class GroupReplicatorTest {
         }
 
         String lastAnswer() {
+            return lastAnswer(Errno.EBUSY);
+        }
+
+        String lastAnswer(Errno expected) {
             List<Result> results = new ArrayList<>();
             groupReplicator.send(1, new byte[0], clockReading, results::add);
             tickUntil(clockReading.elapsed() + ReplicationSettings.DEFAULT.answerWithin());
-            assertThat(results).containsExactly(Result.refused(Errno.EBUSY));
+            assertThat(results).containsExactly(Result.refused(expected));
             return lines.getLast();
         }
     }
@@ -416,9 +420,9 @@ class GroupReplicatorTest {
     void aRingThatDeliversNothingIsTold() throws Exception {
         ScriptedMember node = new ScriptedMember();
         node.groupReplicator.configurationChanged(List.of(node.second), true, node.clockReading);
-        assertThat(node.lastAnswer())
+        assertThat(node.lastAnswer(Errno.EIO))
                 .isEqualTo(
-                        "warning: returned EBUSY to 1 requests after waiting 30 s: corosync is not delivering messages");
+                        "warning: returned EIO to 1 requests after waiting 30 s: corosync is not delivering messages");
 
         ScriptedMember leader = new ScriptedMember();
         SyncEpoch epoch = new SyncEpoch(1, 3000, leader.first);
@@ -571,7 +575,7 @@ class GroupReplicatorTest {
         byte[] newer = new PmxcfsMessage.Normal(5, 2, 0, 1, new byte[0]).encode();
         node.groupReplicator.deliver(group.node(1).id, newer, group.now());
         assertThat(node.groupReplicator.mode()).isEqualTo(SyncMode.VERSION_ERROR);
-        assertThat(results).containsExactly(Result.refused(Errno.EBUSY));
+        assertThat(results).containsExactly(Result.refused(Errno.EIO));
         node.call(create("b"), results::add);
         assertThat(results).hasSize(2);
         assertThat(node.lines)
@@ -745,7 +749,8 @@ class GroupReplicatorTest {
         assertEqual(group);
         assertThat(results).as("answered calls").hasSize(files);
         results.forEach((name, result) -> assertThat(result.isOk()
-                        || Set.of(Errno.EACCES, Errno.EPERM, Errno.EBUSY).contains(result.errno()))
+                        || Set.of(Errno.EACCES, Errno.EPERM, Errno.EBUSY, Errno.EIO)
+                                .contains(result.errno()))
                 .as("%s %s", name, result)
                 .isTrue());
         for (SimulatedCpgGroup.Node node : group.nodes.values()) {
@@ -758,6 +763,11 @@ class GroupReplicatorTest {
         results.forEach((name, result) -> {
             if (result.isOk() && group.node(1).tree.find(TreePath.of(name)) == null) {
                 lost.add(name);
+            }
+            if (result.errno() == Errno.EBUSY || result.errno() == Errno.EACCES) {
+                assertThat(group.node(1).tree.find(TreePath.of(name)))
+                        .as("seed %d: %s", seed, result)
+                        .isNull();
             }
         });
         return new Outcome(lost, overtaken);

@@ -118,6 +118,8 @@ final class FileWorkloadClient {
             WriteAcknowledgement acknowledgement = outcome.acknowledgement();
             if (acknowledgement != null) {
                 all.appended(line, acknowledgement, process);
+            } else if (!outcome.isUncertain()) {
+                all.appends().refused(line);
             }
             if (acknowledgement != null && lines > 1) {
                 append(process, lines - 1);
@@ -142,11 +144,10 @@ final class FileWorkloadClient {
         }
 
         /**
-         * Returns whether the change may have been applied despite the error. EBUSY and other errors can also occur
-         * after a change was sent.
+         * Returns whether the change may have been applied despite the error. EACCES and EBUSY promise that it never is.
          */
         boolean isUncertain() {
-            return acknowledgement == null && refused != Errno.EACCES;
+            return acknowledgement == null && refused != Errno.EACCES && refused != Errno.EBUSY;
         }
     }
 
@@ -222,7 +223,7 @@ final class FileWorkloadClient {
         /** Gives up on the change because the process has exited. Its outcome is unknown. */
         void abandon() {
             isAnswered = true;
-            then.accept(new Outcome(null, Errno.EBUSY));
+            then.accept(new Outcome(null, Errno.EIO));
         }
 
         void restartTimer() {

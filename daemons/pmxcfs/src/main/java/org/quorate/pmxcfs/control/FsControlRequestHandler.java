@@ -222,9 +222,10 @@ final class FsControlRequestHandler {
         return switch (errno) {
             case EPERM -> "the node lost quorum during the operation";
             case ENOENT -> "no such file or directory";
-            case EIO -> "the database cannot be written; see the log";
+            case EIO ->
+                "the outcome is unknown: the cluster did not confirm the change, or the database cannot be written; see the log";
             case EACCES -> "not permitted: this node is not quorate, or the rules for locks and names forbid it";
-            case EBUSY -> "the outcome is unknown: the cluster did not respond in time";
+            case EBUSY -> "not changed: the cluster did not accept changes in time";
             case EEXIST -> "already exists";
             case ENOTDIR -> "not a directory";
             case EISDIR -> "is a directory";

@@ -18,6 +18,11 @@ public interface Intent {
     /** Begins the change. The caller receives the result now or later. */
     void carryOut(Writing writing, Consumer<Result> caller);
 
+    /** Returns this change as a later step of a call that has already changed the tree; see {@link Result#afterEarlierChange}. */
+    default Intent asLaterStep() {
+        return (writing, caller) -> carryOut(writing, result -> caller.accept(result.afterEarlierChange()));
+    }
+
     /** Returns a change that performs the operation. */
     static Intent to(Operation operation) {
         return (writing, caller) -> writing.change(operation, caller);

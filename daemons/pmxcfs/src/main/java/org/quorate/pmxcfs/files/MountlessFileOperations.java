@@ -195,7 +195,7 @@ public final class MountlessFileOperations {
                 result = service.change(new Operation.Rename(beside, path));
             }
             // After a timeout, the removal would only wait as long again.
-            if (!result.isOk() && result.errno() != Errno.EBUSY) {
+            if (!result.isOk() && result.errno() != Errno.EBUSY && result.errno() != Errno.EIO) {
                 Result _ = service.change(new Operation.Delete(beside));
             }
             return result;

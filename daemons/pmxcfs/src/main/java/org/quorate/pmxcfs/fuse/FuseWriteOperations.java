@@ -123,7 +123,8 @@ final class FuseWriteOperations {
         boolean isSynchronous = (request.intAt(32) & DATA_SYNC) != 0 && !node.isGenerated;
         begin(request, intent, result -> {
             if (isSynchronous) {
-                afterwards(() -> begin(request, Intent.SYNC, _ -> fuseReplies.written(request, result.count())));
+                afterwards(() ->
+                        begin(request, Intent.SYNC.asLaterStep(), _ -> fuseReplies.written(request, result.count())));
             } else {
                 fuseReplies.written(request, result.count());
             }
@@ -231,13 +232,17 @@ final class FuseWriteOperations {
     }
 
     void rename(FuseRequest request, FuseNode parent) {
+        rename(request, parent, false);
+    }
+
+    private void rename(FuseRequest request, FuseNode parent, boolean hasHiddenTarget) {
         byte[] first = request.nameAt(8);
         FileName name = FileName.of(first);
         FuseNode toParent = nodes.get(request.longAt(0));
         FileName toName = FileName.of(request.nameAt(8 + first.length + 1));
         FuseNode target = nodes.at(toParent, toName);
         if (target != null && target.writers > 0 && fuseReadOperations.present(target) != null) {
-            hide(request, toParent, target, () -> afterwards(() -> rename(request, parent)));
+            hide(request, toParent, target, () -> afterwards(() -> rename(request, parent, true)));
             return;
         }
         TreePath to = toParent.path().resolve(toName);
@@ -246,7 +251,8 @@ final class FuseWriteOperations {
             // nodes.
             target.last = files.entry(to);
         }
-        files.service().begin(files.rename(parent.path().resolve(name), to), result -> {
+        Intent intent = files.rename(parent.path().resolve(name), to);
+        files.service().begin(hasHiddenTarget ? intent.asLaterStep() : intent, result -> {
             FuseNode node = nodes.at(parent, name);
             if (result.isOk() && node != null) {
                 nodes.moved(node, toParent, toName);

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.quorate.clusterfs.commit.BackgroundSync;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.node.Writing;
@@ -103,6 +104,18 @@ final class MountedTree implements AutoCloseable {
         return new MountedTree(
                 tree,
                 new LocalModeTreeWriter(tree, disk, WallClock.SYSTEM),
+                directory,
+                "n",
+                0,
+                Collections.synchronizedList(new ArrayList<>()));
+    }
+
+    /** Mounts a tree whose writer is wrapped by the test. */
+    static MountedTree through(Path directory, UnaryOperator<Writing> wrapper) throws Exception {
+        Tree tree = newTree();
+        return new MountedTree(
+                tree,
+                wrapper.apply(new SingleNodeTreeWriter(tree)),
                 directory,
                 "n",
                 0,

@@ -56,7 +56,7 @@ record RecordedFileCall(
     enum Outcome {
         /** The call succeeded. */
         ACKNOWLEDGED,
-        /** The call failed with EACCES, so it must have no effect. */
+        /** The call failed with EACCES or EBUSY, so it must have no effect. */
         DENIED,
         /** The lock exists already (EEXIST), so the call must have no effect. */
         TAKEN,

@@ -88,11 +88,13 @@ final class RecordedMount {
         }
         String value = valueOnFailure;
         Outcome outcome = Outcome.ACKNOWLEDGED;
+        boolean isCurrent = process.isCurrent();
         long begin = RecordedFileCall.now();
         try {
             value = call.run(mount);
         } catch (IOException failure) {
-            outcome = outcomeOf(failure, kind, mount.equals(root));
+            boolean isBusy = String.valueOf(failure.getMessage()).endsWith("Device or resource busy");
+            outcome = isBusy && isCurrent ? Outcome.DENIED : outcomeOf(failure, kind, mount.equals(root));
         }
         attempts.add(new RecordedFileCall(kind, node, target, value, begin, RecordedFileCall.now(), outcome));
         return outcome;
