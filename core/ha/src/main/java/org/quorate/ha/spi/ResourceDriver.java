@@ -1,6 +1,7 @@
 package org.quorate.ha.spi;
 
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -84,6 +85,16 @@ public interface ResourceDriver {
      * @return whether the configuration file has left this node
      */
     boolean move(String sid, String target, boolean live);
+
+    /** Moves a guest with further parameters for Proxmox's migration. A master of Proxmox VE may give some that Quorate does not know. */
+    default boolean move(String sid, String target, boolean live, Map<String, String> options) {
+        return move(sid, target, live);
+    }
+
+    /** Returns why Proxmox would refuse to move the guest. This precedes each {@link #move}, which may stop the guest for nothing. */
+    default Optional<String> moveRefusal(String sid, String target, boolean live) {
+        return Optional.empty();
+    }
 
     /**
      * Ensures that exactly these units can be started only through {@link #start}, also after a reboot, and frees all others without

@@ -9,7 +9,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.Keyword;
@@ -29,14 +31,29 @@ final class Json {
         return MAPPER.createObjectNode();
     }
 
+    /** Returns an object with these members, sorted. */
+    static ObjectNode object(Map<String, String> members) {
+        ObjectNode object = object();
+        new TreeMap<>(members).forEach(object::put);
+        return object;
+    }
+
+    /** Returns the members of an object as texts, with 1 and 0 for true and false. Anything but an object has none. */
+    static Map<String, String> options(JsonNode object) {
+        Map<String, String> options = new TreeMap<>();
+        object.forEachEntry((name, value) -> options.put(
+                name, value.isTextual() ? value.asText() : value.isBoolean() ? "" + value.asInt() : value.toString()));
+        return options;
+    }
+
     /** Parses an object. An empty file counts as an empty object. */
-    static JsonNode parse(String text, String file) {
+    static ObjectNode parse(String text, String file) {
         try {
             JsonNode root = text.isBlank() ? object() : MAPPER.readTree(text);
-            if (!root.isObject()) {
-                throw new HaException(file + " is not a JSON object");
+            if (root instanceof ObjectNode object) {
+                return object;
             }
-            return root;
+            throw new HaException(file + " is not a JSON object");
         } catch (JsonProcessingException malformed) {
             throw new HaException(file + " is not valid JSON: " + malformed.getOriginalMessage(), malformed);
         }

@@ -27,8 +27,11 @@ public record LrmStatus(
         SortedMap<String, FailureReport> failures,
         int featureLevel,
         SortedMap<String, GuestReport> guests) {
-    /** The level of this release. 1 stands for version 4 of the HA files, 2 for version 5, and 3 for the checks and the order of guests. */
-    public static final int FEATURE_LEVEL = 3;
+    /**
+     * The level of this release. 1 stands for version 4 of the HA files, 2 for version 5, 3 for the checks and the order of guests, and 4
+     * for the options of migrations.
+     */
+    public static final int FEATURE_LEVEL = 4;
 
     /** Stands for a file that does not exist. */
     public static final LrmStatus MISSING = new LrmStatus(null, LrmMode.UNKNOWN, 0, Collections.emptySortedMap(), null);
@@ -71,6 +74,10 @@ public record LrmStatus(
 
     public boolean knowsGuestOrder() {
         return featureLevel >= 3;
+    }
+
+    public boolean knowsMigrationOptions() {
+        return featureLevel >= 4;
     }
 
     /** Returns whether the node leaves the fence race of {@code two_node} once maintenance has emptied it. Release 1.0.0 does not. */

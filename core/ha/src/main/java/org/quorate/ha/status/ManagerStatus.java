@@ -1,6 +1,7 @@
 package org.quorate.ha.status;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -26,6 +27,12 @@ public final class ManagerStatus {
 
     public @Nullable Disarm disarm;
 
+    /** How uneven the load of the online nodes is, from 0 to 1 (spec 75 §6.5). A master before pve-ha-manager 5.2.1 gives none. */
+    public @Nullable Double imbalance;
+
+    /** What the masters have not understood, oldest first. */
+    public List<NotUnderstood> notUnderstood = List.of();
+
     /** This is null unless Quorate's master wrote the file. */
     public @Nullable FencingReport fencing;
 
@@ -49,6 +56,8 @@ public final class ManagerStatus {
         copy.services.replaceAll((_, entry) -> entry.copy());
         copy.maintenanceRequests.putAll(maintenanceRequests);
         copy.disarm = disarm;
+        copy.imbalance = imbalance;
+        copy.notUnderstood = notUnderstood;
         copy.fencing = fencing;
         copy.version = version;
         copy.isRebuilding = isRebuilding;

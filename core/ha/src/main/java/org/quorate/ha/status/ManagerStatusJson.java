@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,6 +29,9 @@ public final class ManagerStatusJson {
         status.timestamp = root.hasNonNull("timestamp")
                 ? Long.valueOf(root.path("timestamp").asLong())
                 : null;
+        status.imbalance = root.hasNonNull("imbalance")
+                ? Double.valueOf(root.path("imbalance").asDouble())
+                : null;
         root.path("node_status")
                 .forEachEntry((node, state) -> status.nodes.put(node, state(NodeState.class, state, node)));
         root.path("service_status").forEachEntry((sid, entry) -> status.services.put(sid, parseEntry(sid, entry)));
@@ -45,6 +49,13 @@ public final class ManagerStatusJson {
             status.version = Json.version(own.path("version"));
             status.isRebuilding = own.path("rebuilding").asInt() != 0;
             status.fenceDevices.read(own);
+            for (JsonNode each : own.path("not_understood")) {
+                status.notUnderstood = new NotUnderstood(
+                                each.path("time").asLong(),
+                                each.path("text").asText(),
+                                each.path("outcome").asText())
+                        .addedTo(status.notUnderstood);
+            }
             own.path("switching_off").forEachEntry((node, millis) -> status.switchingOff.put(node, millis.asLong()));
         }
         return status;
@@ -113,6 +124,9 @@ public final class ManagerStatusJson {
         if (status.timestamp != null) {
             root.put("timestamp", status.timestamp);
         }
+        if (status.imbalance != null && Double.isFinite(status.imbalance)) {
+            root.put("imbalance", BigDecimal.valueOf(status.imbalance).stripTrailingZeros());
+        }
         ObjectNode nodes = root.putObject("node_status");
         status.nodes.forEach((node, state) -> nodes.put(node, state.word()));
         ObjectNode services = root.putObject("service_status");
@@ -144,6 +158,11 @@ public final class ManagerStatusJson {
                 report.put("rebuilding", 1);
             }
             status.fenceDevices.write(report);
+            status.notUnderstood.forEach(each -> report.withArrayProperty("not_understood")
+                    .addObject()
+                    .put("time", each.atSeconds())
+                    .put("text", each.text())
+                    .put("outcome", each.outcome()));
             status.switchingOff.forEach(
                     (node, millis) -> report.withObjectProperty("switching_off").put(node, millis));
         }
