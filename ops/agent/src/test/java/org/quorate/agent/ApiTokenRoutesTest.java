@@ -101,6 +101,63 @@ class ApiTokenRoutesTest {
     }
 
     @Test
+    void unknownLinesAndFieldsSurviveTheCreationAndTheRemovalOfAToken() throws IOException {
+        String users = "user:root@pam:1:0:::::::more:\ntoken:root@pam!old:0:1::more:\npool:web::100:nas:net1:\nfuture:x:\n# note\n";
+        String secrets = "root@pam!old 1234 more\n";
+        service.put("/etc/pve/user.cfg", users);
+        service.put("/etc/pve/priv/token.cfg", secrets);
+        String _ = create("");
+        service.put("/etc/pve/user.cfg", service.text("/etc/pve/user.cfg") + "acl:1:/x:root@pam!watch,@ops:R:more:\n");
+        assertThat(service.asRoot("DELETE " + WATCH, "").status()).isEqualTo(200);
+        assertThat(service.text("/etc/pve/user.cfg")).isEqualTo(users + "acl:1:/x:@ops:R:more:\n");
+        assertThat(service.text("/etc/pve/priv/token.cfg")).isEqualTo(secrets);
+    }
+
+    /** The time is 1800000000. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "token-policy: max-lifetime=3600,require-privilege-separation=1|expire=1800003600|1800003600",
+                "token-policy: max-lifetime=3600, default-to-max-lifetime=yes,|''|1800003600",
+                "token-policy: max-lifetime=3600,default-to-max-lifetime=1|expire=1800000060|1800000060",
+                "token-policy: require-expiry=1|expire=9800000000&privsep=0|9800000000",
+                "token-policy: require-expiry=0,default-to-max-lifetime=1|''|0",
+                "token-policy: disallow-expiry-extension=1,allow-extension-on-regenerate=1|''|0",
+                "#token-policy: require-expiry=1|''|0",
+                "token-policy:|''|0"
+            })
+    void thePolicyAdmitsAToken(String line, String form, long expiry) throws IOException {
+        service.put("/etc/pve/datacenter.cfg", "\r\n" + line + "\r\nfuture: 1");
+        assertThat(service.asRoot("POST " + WATCH, form).status()).isEqualTo(200);
+        assertThat(service.text("/etc/pve/user.cfg")).contains("token:root@pam!watch:" + expiry + ':');
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "token-policy: max-lifetime=3600,require-privilege-separation=1|''|within 3600 s",
+                "token-policy: max-lifetime=3600,require-privilege-separation=1|expire=1800003601|within 3600 s",
+                "token-policy: max-lifetime=3600,require-privilege-separation=1|expire=1800003600&privsep=0|privilege separation",
+                "token-policy: max-lifetime=3600,default-to-max-lifetime=1|expire=0|within 3600 s",
+                "token-policy: require-expiry=1|''|requires an expiry",
+                "token-policy: future=1|''|future: property is not defined",
+                "token-policy: require-expiry|''|require-expiry: type check",
+                "token-policy: max-lifetime=1h|''|max-lifetime: type check",
+                "token-policy: require-expiry=1,require-expiry=0|''|require-expiry: type check",
+                "token-policy require-expiry=1|''|must begin with",
+                "Token_Policy: require-expiry=1|''|must begin with"
+            })
+    void aPolicyThatForbidsATokenOrIsNotUnderstoodRefusesIt(String line, String form, String reason) throws IOException {
+        String _ = create("");
+        service.put("/etc/pve/datacenter.cfg", line);
+        assertThat(service.asRoot("POST " + WATCH + '2', form).responseText()).contains("token-policy", reason);
+        assertThat(service.asRoot("DELETE " + WATCH, "").status()).isEqualTo(200);
+        assertThat(service.text("/etc/pve/user.cfg") + service.text("/etc/pve/priv/token.cfg")).doesNotContain("watch");
+    }
+
+    @Test
     void aTokenExpires() throws IOException {
         String token = create("privsep=0&expire=" + (service.instant().getEpochSecond() + 60));
         assertThat(status("GET /version", token)).isEqualTo(200);

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The read-only requests that inventories and exporters make. */
@@ -84,6 +85,26 @@ class InventoryRoutesTest {
         assertThat(service.asRoot("GET /cluster/nextid", "").reason()).startsWith("no guest id from 101 to 101");
         assertThat(service.asRoot("GET /nodes/n1/qemu/103/config", "").reason())
                 .isEqualTo("Configuration file 'nodes/n1/qemu-server/103.conf' does not exist");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "enforce=1,lower=500,unique=1|500-510|\"511\"",
+                "enforce=1,lower=500|500-510|\"500\"",
+                "unique=1|105 #note  102 104-104 107|\"106\"",
+                "unique=1,upper=9999999999|200-300 100-9999999997 100|\"9999999998\"",
+                "unique=1|1-999999999999999999|no guest id from 100 to 999999",
+                "unique=1|510-500|has the line '510-500'",
+                "unique=1|5x|has the line '5x'",
+                "unique=maybe|''|unique: type check"
+            })
+    void theNextIdSkipsIdsThatWereUsed(String setting, String used, String answer) throws IOException {
+        addGuests();
+        service.put("/etc/pve/datacenter.cfg", "next-id: " + setting);
+        service.put("/etc/pve/virtual-guest/used-guest-ids", used.replace(" ", "\r\n"));
+        assertThat(service.asRoot("GET /cluster/nextid", "").responseText()).contains(answer);
     }
 
     @Test

@@ -25,6 +25,10 @@ public final class ValidatedParameters {
         return has(name) ? Integer.parseInt(text(name)) : absent;
     }
 
+    public long longNumber(String name, long absent) {
+        return has(name) ? Long.parseLong(text(name)) : absent;
+    }
+
     public boolean isOn(String name) {
         return text(name).matches("(?i)1|on|yes|true");
     }

@@ -21,6 +21,7 @@ import org.quorate.management.ParameterSchema;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.conf.PercentEncoding;
 import org.quorate.management.host.ClusterWideLock;
+import org.quorate.management.host.DatacenterSetting;
 import org.quorate.management.host.Durability;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
@@ -45,6 +46,17 @@ public final class ApiTokens {
             .optional("role", ParameterFormat.oneOf(List.of(UserConfig.AUDITOR, UserConfig.HA_OPERATOR)))
             .optional("expire", ParameterFormat.integer(0, 99_999_999_999L))
             .optional("comment", ParameterFormat.TEXT.upTo(1024));
+
+    /** The last two properties concern changes of a token, which Quorate does not make. */
+    private static final DatacenterSetting POLICY = new DatacenterSetting(
+            "token-policy",
+            ParameterSchema.NONE
+                    .optional("max-lifetime", ParameterFormat.integer(1, 99_999_999_999L))
+                    .flag("default-to-max-lifetime")
+                    .flag("require-expiry")
+                    .flag("require-privilege-separation")
+                    .flag("disallow-expiry-extension")
+                    .flag("allow-extension-on-regenerate"));
 
     private final ManagedHost managedHost;
     private final FileAccess files;
@@ -148,7 +160,7 @@ public final class ApiTokens {
         String token = "token:%s:%d:%d:%s:"
                 .formatted(
                         id,
-                        parameters.has("expire") ? Long.parseLong(parameters.text("expire")) : 0,
+                        expiryUnderPolicy(parameters, isSeparated),
                         isSeparated ? 1 : 0,
                         PercentEncoding.encode(parameters.text("comment")));
         ByteBuffer random = ByteBuffer.wrap(Secrets.random(managedHost.random(), 16));
@@ -198,6 +210,29 @@ public final class ApiTokens {
             answer.put("warning", warning);
         });
         return answer.set("info", info(changed, UserConfig.entry(token)));
+    }
+
+    /** Returns the expiry time of a new token, or 0 for none. It throws if the cluster's policy forbids the token. */
+    private long expiryUnderPolicy(ValidatedParameters token, boolean isSeparated) throws IOException {
+        // Without the mount, the policy would seem to be absent.
+        managedHost.etcPve().requireMount();
+        ValidatedParameters policy = POLICY.read(files);
+        String demands = "'token-policy' in datacenter.cfg requires ";
+        if (policy.isOn("require-privilege-separation") && !isSeparated) {
+            throw invalid("privsep", demands + "privilege separation");
+        }
+        long expiry = token.longNumber("expire", 0);
+        if (policy.has("max-lifetime")) {
+            long latest = managedHost.time().instant().getEpochSecond() + policy.longNumber("max-lifetime", 0);
+            expiry = token.longNumber("expire", policy.isOn("default-to-max-lifetime") ? latest : 0);
+            if (expiry == 0 || expiry > latest) {
+                throw invalid("expire", demands + "an expiry within " + policy.text("max-lifetime") + " s, such as " + latest);
+            }
+        }
+        if (expiry == 0 && policy.isOn("require-expiry")) {
+            throw invalid("expire", demands + "an expiry, in seconds since 1970");
+        }
+        return expiry;
     }
 
     private static OperationException invalid(String parameter, String reason) {

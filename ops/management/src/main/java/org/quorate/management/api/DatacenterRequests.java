@@ -13,10 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import org.quorate.ha.config.DatacenterConfig;
 import org.quorate.management.OperationException;
 import org.quorate.management.ParameterFormat;
@@ -32,9 +28,6 @@ import org.quorate.management.spi.FileAccess;
 
 /** The read-only requests whose answers come from Proxmox's cluster-wide files. A missing file makes an empty list. */
 final class DatacenterRequests {
-    private static final int FIRST_GUEST_ID = 100;
-    private static final int END_OF_GUEST_IDS = 1_000_000;
-
     private final FileAccess files;
     private final ClusterQueries cluster;
     private final ApiTaskRunner tasks;
@@ -70,7 +63,7 @@ final class DatacenterRequests {
         table.view(
                 "/cluster/nextid",
                 RequestSummary.value("string", "The lowest free guest id"),
-                (_, _) -> Long.toString(nextGuestId()));
+                (_, _) -> Long.toString(GuestIds.next(files, cluster.resources().list("vm"))));
         table.view(
                 "/storage",
                 RequestSummary.list("The storages in storage.cfg"),
@@ -143,27 +136,6 @@ final class DatacenterRequests {
             }
         }
         return guests;
-    }
-
-    private long nextGuestId() throws IOException {
-        Set<Long> used = cluster.resources()
-                .list("vm")
-                .valueStream()
-                .map(guest -> guest.path("vmid").asLong())
-                .collect(Collectors.toSet());
-        String range = options().getOrDefault("next-id", "");
-        long lower = bound(range, "lower", FIRST_GUEST_ID);
-        long upper = bound(range, "upper", END_OF_GUEST_IDS);
-        return LongStream.range(lower, upper)
-                .filter(id -> !used.contains(id))
-                .findFirst()
-                .orElseThrow(() -> new OperationException("no guest id from " + lower + " to " + (upper - 1)
-                        + " is free; widen 'next-id' in /etc/pve/datacenter.cfg"));
-    }
-
-    private static long bound(String range, String name, long byDefault) {
-        Matcher value = Pattern.compile("\\b" + name + "=([0-9]{1,10})\\b").matcher(range);
-        return value.find() ? Long.parseLong(value.group(1)) : byDefault;
     }
 
     private Map<String, String> options() throws IOException {
