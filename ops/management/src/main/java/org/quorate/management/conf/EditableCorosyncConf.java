@@ -262,17 +262,32 @@ public final class EditableCorosyncConf {
         return Integer.parseInt(value(link, "linknumber", value(link, "ringnumber", "0")));
     }
 
-    /** Returns the entries of a link's {@code interface} section. */
+    /** Returns the entries of a link's {@code interface} section. A key in a subsection follows that section's name and a brace. */
     public Map<String, String> linkOptions(int link) {
         Map<String, String> options = new TreeMap<>();
-        for (Section section : sections("totem", "interface")) {
-            for (ConfDocument.Item item : section.items()) {
-                if (linkNumber(section) == link && item instanceof ConfDocument.Entry entry) {
-                    options.put(entry.key(), entry.value());
-                }
+        sections("totem", "interface").stream()
+                .filter(section -> linkNumber(section) == link)
+                .forEach(section -> flatten(section, "", options));
+        return options;
+    }
+
+    private static void flatten(Section section, String prefix, Map<String, String> options) {
+        for (ConfDocument.Item item : section.items()) {
+            if (item instanceof ConfDocument.Entry entry) {
+                options.put(prefix + entry.key(), entry.value());
+            } else if (item instanceof Section inner) {
+                flatten(inner, prefix + inner.name() + '{', options);
             }
         }
-        return options;
+    }
+
+    private static void setOption(Section section, String key, String value) {
+        String[] path = key.split("\\{", 2);
+        if (path.length == 1) {
+            section.set(key, value);
+        } else {
+            setOption(Objects.requireNonNullElseGet(section.section(path[0]), () -> section.addSection(path[0])), path[1], value);
+        }
     }
 
     /**
@@ -285,7 +300,7 @@ public final class EditableCorosyncConf {
         // Either all links have a section, or none has (spec 70 §2.5).
         if (!interfaces().isEmpty() || !options.isEmpty()) {
             Section section = required("totem").addSection("interface");
-            options.forEach(section::set);
+            options.forEach((key, value) -> setOption(section, key, value));
             section.set("linknumber", Integer.toString(link));
         }
         addresses.forEach((name, address) -> sectionOf(name).orElseThrow().set(addressKey(link), address));
