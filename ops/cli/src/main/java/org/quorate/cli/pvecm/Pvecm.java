@@ -207,7 +207,8 @@ public final class Pvecm {
             case RENAME ->
                 change(verb, () -> new NodeRename(managedHost).run(validatedParameters.text("name"), terminal));
             case ROTATE_AUTHKEY -> change(verb, () -> new AuthkeyRotation(managedHost).run(terminal));
-            case ROTATE_CA -> change(verb, () -> new CaRotation(managedHost).run(terminal));
+            case CA_ROTATE -> change(verb, () -> new CaRotation(managedHost, CaRotation.Scope.CA_KEY).run(terminal));
+            case ROTATE_CA -> change(verb, () -> new CaRotation(managedHost, CaRotation.Scope.ALL_KEYS).run(terminal));
             case UPDATECERTS ->
                 change(verb, () -> new CertificateUpdate(managedHost).run(validatedParameters, terminal));
             case ADDRESS_ADD, ADDRESS_CHANGE, ADDRESS_REMOVE -> change(verb, () -> changeLink(verb, call));

@@ -43,12 +43,13 @@ public enum PvecmSubcommand implements ProxmoxSyntax.Command {
     STATUS("status", ParameterSchema.NONE.flag("json")),
     UPDATECERTS("updatecerts", CertificateUpdate.PARAMETERS),
 
-    // Proxmox VE does not have the commands from here on.
+    // Proxmox VE 9.2 does not have the commands from here on, so they must not make its abbreviations ambiguous.
     ADDRESS_ADD("address add", LinkChange.PARAMETERS),
     ADDRESS_CHANGE("address change", LinkChange.PARAMETERS),
     ADDRESS_REMOVE("address remove", LinkChange.PARAMETERS),
     ADDRESS_RENUMBER("address renumber", ParameterSchema.NONE),
     API("api", ParameterSchema.NONE.required("method", ParameterFormat.TEXT).required("path", ParameterFormat.TEXT)),
+    CA_ROTATE("ca rotate", ParameterSchema.NONE),
     CATCHUP("catchup", ParameterSchema.NONE),
     INVITE("invite", ParameterSchema.NONE.optional("minutes", ParameterFormat.integer(1, 7 * 24 * 60))),
     LEAVE("leave", ParameterSchema.NONE.flag("yes")),

@@ -91,6 +91,10 @@ public final class NodeReconciler {
                 () -> ifFree(lacksCertificate(), () -> new ClusterCertificates(managedHost).update(false, log)));
         if (managedHost.time().nanoTime() - certificateCheckedAtNanos >= CERTIFICATE_CHECK.toNanos()) {
             certificateCheckedAtNanos = managedHost.time().nanoTime();
+            ClusterCertificates certificates = new ClusterCertificates(managedHost);
+            attempt(
+                    "renewing the cluster's CA",
+                    () -> ifFree(etcPve.isQuorate() && certificates.needsCaRenewal(), () -> certificates.renewCa(log)));
             attempt("renewing this node's certificate", this::renewCertificate);
         }
         ProvingNodeList proving = new ProvingNodeList(managedHost);

@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.quorate.client.VoteInfo;
-import org.quorate.host.SshCommand;
-import org.quorate.host.SshCommand.HostKeyPolicy;
 import org.quorate.host.StandardPaths;
 import org.quorate.host.Subprocess;
 import org.quorate.management.OperationException;
@@ -25,6 +23,7 @@ import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.host.StaleFiles;
+import org.quorate.management.keys.SshKeys;
 import org.quorate.management.peer.SshPeerApi;
 import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.spi.CorosyncControl;
@@ -250,13 +249,7 @@ public final class QdeviceSetup {
         List<RemoteHost> nodes = new ArrayList<>(List.of(new RemoteHost(managedHost.name(), List.of("sh", "-c"))));
         for (NodelistEntry node : conf.nodes()) {
             if (!node.name().equals(managedHost.name()) && !absent.contains(node)) {
-                nodes.add(new RemoteHost(
-                        node.name(),
-                        SshCommand.asRoot(HostKeyPolicy.AS_CONFIGURED, 10)
-                                .knownAs(node.name())
-                                .withUserKnownHosts(EtcPve.NODES.resolve(node.name(), "ssh_known_hosts") + " "
-                                        + EtcPve.PRIVATE.resolve("known_hosts"))
-                                .to(node.addresses().firstEntry().getValue())));
+                nodes.add(new RemoteHost(node.name(), SshKeys.loginOn(node)));
             }
         }
         return nodes;

@@ -49,11 +49,15 @@ public final class ClusterCertificates {
     public static final List<Path> OF_THE_CLUSTER =
             List.of(TICKET_KEY, TICKET_PUBLIC_KEY, PREVIOUS_TICKET_KEY, WWW_KEY, CA_KEY, CA, SERIAL, DAMAGED);
 
-    /** The cluster-wide lock that protects all keys and certificates. */
+    /** The cluster-wide lock of the ticket keys. It is also a part of the {@link CaLock}. */
     static final String LOCK = "authkey";
 
-    static final int NODE_DAYS = 730;
+    private static final int NODE_DAYS = 730;
+    private static final int CA_RENEWAL_DAYS = 732;
     private static final int LEAST_DAYS_LEFT = 14;
+
+    /** The CA's key, and the certificate that belongs to it. */
+    record Authority(KeyPair key, X509Certificate certificate) {}
 
     private final ManagedHost managedHost;
     private final FileAccess files;
@@ -81,8 +85,14 @@ public final class ClusterCertificates {
         return EtcPve.NODES.resolve(node).resolve("pve-ssl.pem");
     }
 
-    static boolean isIssuedByCluster(X509Certificate certificate) {
+    private static boolean isIssuedByCluster(X509Certificate certificate) {
         return certificate.getIssuerX500Principal().getName().contains("O=" + CertificateIssuer.CA_ORGANIZATION);
+    }
+
+    /** Returns whether a node certificate is neither from a CA that a cluster has generated, nor from the present CA. */
+    boolean isCustom(X509Certificate certificate) throws IOException {
+        return !isIssuedByCluster(certificate)
+                && Pem.certificates(files.bytes(CA)).stream().limit(1).noneMatch(ca -> isSignedBy(certificate, ca));
     }
 
     public static Path keyOf(Path certificate) {
@@ -98,8 +108,8 @@ public final class ClusterCertificates {
     }
 
     /**
-     * Generates the keys and certificates that are missing or damaged, and renews this node's certificate if it expires
-     * soon or lacks an address.
+     * Generates the keys and certificates that are missing or damaged, and renews the CA and this node's certificate
+     * if they are due.
      *
      * @param force whether to reissue this node's certificate in any case
      */
@@ -112,19 +122,41 @@ public final class ClusterCertificates {
         List<IpAddress> listened = listenedAddresses(conf);
         String node = managedHost.name();
         managedHost.etcPve().makeNodeDirectories(node);
-        try (ClusterWideLock _ = ClusterWideLock.take(managedHost, LOCK, operator)) {
+        try (CaLock lock = CaLock.take(managedHost, operator)) {
             ensureTicketKeys(operator);
             ensureKey(WWW_KEY, KeyPairSource.Type.RSA_2048, operator);
-            KeyPair caKey = ensureKey(CA_KEY, KeyPairSource.Type.RSA_4096, operator);
-            X509Certificate authority = ensureAuthority(caKey, operator);
+            Authority authority = ensureAuthority(lock, operator);
             Path file = nodeCertificate(node);
             KeyPair key = ensureKey(keyOf(file), KeyPairSource.Type.RSA_2048, operator);
             X509Certificate present = fitting(file, key);
-            if (force || present == null || isStale(present, authority, listened)) {
-                managedHost.etcPve().write(file, Pem.of(issue(node, listened, key, authority, caKey)));
+            if (force || present == null || isStale(present, authority.certificate, listened)) {
+                managedHost.etcPve().write(file, issue(ownNames(listened), key, authority, lock));
             }
         } catch (GeneralSecurityException e) {
-            throw new OperationException("cannot sign a certificate with " + CA_KEY + ": " + e.getMessage());
+            throw cannotSign(e);
+        }
+    }
+
+    private static OperationException cannotSign(GeneralSecurityException e) {
+        return new OperationException("cannot sign a certificate with " + CA_KEY + ": " + e.getMessage());
+    }
+
+    /** Returns whether {@link #renewCa} has something to do. It is false on Proxmox VE, whose daily update has that job. */
+    public boolean needsCaRenewal() throws IOException {
+        return !managedHost.hasPveproxy()
+                && Pem.certificates(files.bytes(CA)).stream().limit(1).anyMatch(this::isDue)
+                && authority().isPresent();
+    }
+
+    /** Renews the CA if it is due. Its key and its subject stay, and so do the nodes' certificates and their fingerprints. */
+    public void renewCa(OperatorConsole operator) throws IOException {
+        try (CaLock lock = CaLock.take(managedHost, operator)) {
+            Optional<Authority> present = authority();
+            if (present.isPresent()) {
+                Authority _ = renewIfDue(present.get(), lock, operator);
+            }
+        } catch (GeneralSecurityException e) {
+            throw cannotSign(e);
         }
     }
 
@@ -132,7 +164,7 @@ public final class ClusterCertificates {
      * Returns whether this node's certificate is from the cluster's CA, and expires soon or lacks an address. It is false on Proxmox VE,
      * which renews certificates itself, and must restart pveproxy for that.
      *
-     * @throws OperationException if the CA itself expires soon
+     * @throws OperationException if the CA expires soon, because it could not be renewed
      */
     public boolean needsRenewal() throws IOException {
         List<X509Certificate> own = Pem.certificates(files.bytes(nodeCertificate(managedHost.name())));
@@ -221,16 +253,63 @@ public final class ClusterCertificates {
         return key;
     }
 
-    private X509Certificate ensureAuthority(KeyPair key, OperatorConsole operator)
+    /** Returns nothing unless the CA's key and certificate are intact and belong together. */
+    private Optional<Authority> authority() throws IOException {
+        KeyPair key = PrivateKeys.readPair(files.bytes(CA_KEY)).orElse(null);
+        return key == null ? Optional.empty() : Optional.ofNullable(fitting(CA, key)).map(ca -> new Authority(key, ca));
+    }
+
+    private Authority ensureAuthority(CaLock lock, OperatorConsole operator)
             throws IOException, GeneralSecurityException {
-        X509Certificate present = fitting(CA, key);
-        if (present != null) {
+        Optional<Authority> present = authority();
+        if (present.isPresent()) {
+            return renewIfDue(present.get(), lock, operator);
+        }
+        // A stalled rotation, or an operator who installs a CA, may be about to write the second file. A certificate of ours would
+        // replace theirs, or sign under a name that the CA is about to lose.
+        if (PrivateKeys.readPair(files.bytes(CA_KEY)).isPresent() && !Pem.certificates(files.bytes(CA)).isEmpty()) {
+            throw new OperationException(CA + " does not match its key, " + CA_KEY
+                    + ". If the CA is being replaced, try again afterwards. Otherwise restore the file, or run 'pvecm ca rotate'.");
+        }
+        lock.renew();
+        keepAside(CA, "is damaged or has lost its key, so the other nodes also need 'pvecm updatecerts'", operator);
+        // Otherwise an interruption after the new key would leave the mismatch above.
+        files.deleteIfExists(CA);
+        KeyPair key = ensureKey(CA_KEY, KeyPairSource.Type.RSA_4096, operator);
+        Authority made = newAuthority(key);
+        lock.renew();
+        managedHost.etcPve().write(CA, Pem.of(made.certificate));
+        return made;
+    }
+
+    Authority newAuthority(KeyPair key) throws GeneralSecurityException {
+        return new Authority(key, issuer().ca(key));
+    }
+
+    /** An intermediate CA is never due, because a signature of its own would cut it off from the operator's root. */
+    private boolean isDue(X509Certificate ca) {
+        return (daysLeft(ca) < CA_RENEWAL_DAYS || ca.getKeyUsage() == null) && isSignedBy(ca, ca);
+    }
+
+    private Authority renewIfDue(Authority present, CaLock lock, OperatorConsole operator)
+            throws IOException, GeneralSecurityException {
+        if (!isDue(present.certificate)) {
             return present;
         }
-        X509Certificate made = issuer().ca(key);
-        keepAside(CA, "does not match its key, so the other nodes also need 'pvecm updatecerts'", operator);
-        managedHost.etcPve().write(CA, Pem.of(made));
-        return made;
+        X509Certificate renewed = issuer().renewedCa(present.certificate, present.key.getPrivate());
+        lock.renew();
+        managedHost.etcPve().write(CA, Pem.withFirst(renewed, files.text(CA)));
+        operator.print("renewed the cluster's CA; give the new " + CA + " to the clients that trust it");
+        return new Authority(present.key, renewed);
+    }
+
+    private static boolean isSignedBy(X509Certificate certificate, X509Certificate ca) {
+        try {
+            certificate.verify(ca.getPublicKey());
+            return certificate.getIssuerX500Principal().equals(ca.getSubjectX500Principal());
+        } catch (GeneralSecurityException otherKey) {
+            return false;
+        }
     }
 
     /** The issuer is created on demand, because that loads Bouncy Castle. */
@@ -264,7 +343,7 @@ public final class ClusterCertificates {
     private boolean isStale(X509Certificate present, X509Certificate authority, List<IpAddress> addresses)
             throws IOException {
         return isIssuedByCluster(present)
-                && (!present.getIssuerX500Principal().equals(authority.getSubjectX500Principal())
+                && (!isSignedBy(present, authority)
                         || daysLeft(present) < LEAST_DAYS_LEFT
                         || lacksAddress(present, addresses));
     }
@@ -275,28 +354,27 @@ public final class ClusterCertificates {
                 .toDays();
     }
 
-    private X509Certificate issue(
-            String node, List<IpAddress> listened, KeyPair key, X509Certificate authority, KeyPair caKey)
-            throws IOException, GeneralSecurityException {
-        if (daysLeft(authority) < LEAST_DAYS_LEFT) {
-            throw new OperationException("CA expires in less than 2 weeks, unable to generate certificate.");
-        }
+    private CertificateIssuer.NodeNames ownNames(List<IpAddress> listened) throws IOException {
+        String node = managedHost.name();
         Matcher search = Pattern.compile("(?m)^(?:search|domain)[ \t]+([a-zA-Z0-9][a-zA-Z0-9.-]*[a-zA-Z0-9])")
                 .matcher(files.text(Path.of("/etc/resolv.conf")));
-        String full = search.find() ? node + '.' + search.group(1) : node;
+        return new CertificateIssuer.NodeNames(
+                node,
+                search.find() ? node + '.' + search.group(1) : node,
+                Stream.concat(Stream.of(managedHost.address()), listened.stream()).distinct().toList());
+    }
+
+    /** Returns a new certificate of a node in PEM, and records its serial number. */
+    byte[] issue(CertificateIssuer.NodeNames names, KeyPair key, Authority authority, CaLock lock)
+            throws IOException, GeneralSecurityException {
+        long days = daysLeft(authority.certificate);
+        if (days < LEAST_DAYS_LEFT) {
+            throw new OperationException("CA expires in less than 2 weeks, unable to generate certificate.");
+        }
+        lock.renew();
         BigInteger serial = CaSerialFile.next(files.text(SERIAL));
         managedHost.etcPve().write(SERIAL, CaSerialFile.text(serial));
-        return issuer().node(
-                        new CertificateIssuer.NodeNames(
-                                node,
-                                full,
-                                Stream.concat(Stream.of(managedHost.address()), listened.stream())
-                                        .distinct()
-                                        .toList()),
-                        key.getPublic(),
-                        serial,
-                        Duration.ofDays(Math.min(daysLeft(authority) - 2, NODE_DAYS)),
-                        authority,
-                        caKey.getPrivate());
+        Duration validity = Duration.ofDays(Math.min(days - 2, NODE_DAYS));
+        return Pem.of(issuer().node(names, key.getPublic(), serial, validity, authority.certificate, authority.key.getPrivate()));
     }
 }

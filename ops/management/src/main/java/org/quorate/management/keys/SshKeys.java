@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.ha.store.Members;
 import org.quorate.host.AuthorizedKeysCopy;
+import org.quorate.host.SshCommand;
 import org.quorate.host.Subprocess;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -62,6 +63,14 @@ public final class SshKeys {
     public SshKeys(ManagedHost managedHost) {
         this.managedHost = managedHost;
         this.files = managedHost.files();
+    }
+
+    /** Returns the command that logs in on another member as root. The caller appends a shell line. */
+    public static List<String> loginOn(NodelistEntry node) {
+        return SshCommand.asRoot(SshCommand.HostKeyPolicy.AS_CONFIGURED, 10)
+                .knownAs(node.name())
+                .withUserKnownHosts(EtcPve.NODES.resolve(node.name(), "ssh_known_hosts") + " " + SHARED_HOSTS)
+                .to(node.addresses().firstEntry().getValue());
     }
 
     /** Creates root's ssh key and client settings if they are missing. An empty half of the key counts as missing. */

@@ -40,6 +40,7 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.RuntimeOperatorException;
@@ -64,6 +65,9 @@ public final class CertificateIssuer {
     private static final Duration BACKDATING = Duration.ofDays(1);
     /** The maximum length of a common name in RFC 5280. */
     private static final int MAX_COMMON_NAME = 64;
+
+    private static final List<ASN1ObjectIdentifier> CA_EXTENSIONS = List.of(
+            Extension.subjectKeyIdentifier, Extension.authorityKeyIdentifier, Extension.basicConstraints, Extension.keyUsage);
 
     /** The loopback addresses of a node certificate, as the JDK formats them. */
     private static final List<String> LOOPBACK = List.of("127.0.0.1", "0:0:0:0:0:0:0:1");
@@ -112,13 +116,41 @@ public final class CertificateIssuer {
     public X509Certificate ca(KeyPair key) throws GeneralSecurityException {
         X500Name name = name(
                 part(BCStyle.CN, PRODUCT), part(BCStyle.OU, randomUuid().toString()), part(BCStyle.O, CA_ORGANIZATION));
-        byte[] identifier = identifier(key.getPublic());
-        return sign(
+        return signCa(
                 builder(name, randomSerial(), clock.instant().minus(BACKDATING), TEN_YEARS, name, key.getPublic()),
                 key.getPrivate(),
+                identifier(key.getPublic()),
+                new BasicConstraints(true));
+    }
+
+    /**
+     * Returns a self-signed CA again, with the end and the extensions of a new one. Its other extensions stay, because they may restrict
+     * it. Its start stays too, so that a node whose clock is years ahead cannot make it invalid for the others.
+     */
+    public X509Certificate renewedCa(X509Certificate ca, PrivateKey key) throws GeneralSecurityException {
+        X509CertificateHolder old = new JcaX509CertificateHolder(ca);
+        Instant from = ca.getNotBefore().toInstant();
+        Duration validity = Duration.between(from, clock.instant().minus(BACKDATING).plus(TEN_YEARS));
+        X509v3CertificateBuilder builder =
+                builder(old.getSubject(), randomSerial(), from, validity, old.getSubject(), ca.getPublicKey());
+        for (Object type : old.getExtensionOIDs()) {
+            if (type instanceof ASN1ObjectIdentifier other && !CA_EXTENSIONS.contains(other)) {
+                builder.copyAndAddExtension(other, old.getExtension(other).isCritical(), old);
+            }
+        }
+        BasicConstraints constraints = BasicConstraints.fromExtensions(old.getExtensions());
+        return signCa(builder, key, identifier(ca), Objects.requireNonNullElse(constraints, new BasicConstraints(true)));
+    }
+
+    private static X509Certificate signCa(
+            X509v3CertificateBuilder builder, PrivateKey key, byte[] identifier, BasicConstraints constraints)
+            throws GeneralSecurityException {
+        return sign(
+                builder,
+                key,
                 extension(Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(identifier)),
                 extension(Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(identifier)),
-                extension(Extension.basicConstraints, true, new BasicConstraints(true)),
+                extension(Extension.basicConstraints, true, constraints),
                 extension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign)));
     }
 

@@ -11,10 +11,13 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Writes keys and certificates in PEM exactly as OpenSSL 3 does, and reads certificates. {@link PrivateKeys} reads keys. */
 public final class Pem {
     private static final Base64.Encoder LINES = Base64.getMimeEncoder(64, new byte[] {'\n'});
+    private static final Pattern CERTIFICATE = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----\\R?");
 
     private Pem() {}
 
@@ -33,6 +36,13 @@ public final class Pem {
         } catch (CertificateEncodingException e) {
             throw new IllegalStateException("a parsed certificate has lost its encoding", e);
         }
+    }
+
+    /** Returns the text of a file in which the first certificate is replaced, and everything else stays. */
+    public static String withFirst(X509Certificate certificate, String file) {
+        String block = new String(of(certificate), US_ASCII);
+        Matcher first = CERTIFICATE.matcher(file);
+        return first.find() ? file.substring(0, first.start()) + block + file.substring(first.end()) : block;
     }
 
     /** Returns the certificates of a file in their order, or none if the file is empty or damaged. */

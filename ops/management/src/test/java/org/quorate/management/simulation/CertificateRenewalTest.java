@@ -58,9 +58,31 @@ class CertificateRenewalTest {
     }
 
     @Test
-    void theEndOfTheCaIsAnnounced() {
+    void theCaIsRenewedTwoYearsBeforeItExpiresAndNoFingerprintChanges() throws Exception {
+        X509Certificate first = ca();
+        cluster.advance(Duration.ofDays(3650 - 735));
+        assertThat(ca()).isEqualTo(first);
+        X509Certificate own = certificate();
+        JoinToken _ = JoinToken.issue(node.inspector(), Duration.ofDays(7));
+        cluster.advance(Duration.ofDays(3));
+
+        assertThat(ca().getNotAfter().toInstant()).isAfter(cluster.now().plus(Duration.ofDays(3640)));
+        assertThat(ca().getSubjectX500Principal()).isEqualTo(first.getSubjectX500Principal());
+        assertThat(ca().getPublicKey()).isEqualTo(first.getPublicKey());
+        assertThat(certificate()).isEqualTo(own);
+    }
+
+    @Test
+    void aCaWithoutItsKeyIsNotReplacedButItsEndIsAnnounced() throws Exception {
+        X509Certificate first = ca();
+        node.files.delete(EtcPve.PRIVATE.resolve("pve-root-ca.key"));
         cluster.advance(Duration.ofDays(3630));
+        assertThat(ca()).isEqualTo(first);
         assertThat(cluster.transcript)
                 .anyMatch(line -> line.contains("CA expires") && line.contains("pvecm rotate ca"));
+    }
+
+    private X509Certificate ca() {
+        return Pem.certificates(node.files.content(EtcPve.ROOT.resolve("pve-root-ca.pem")).getBytes(UTF_8)).getFirst();
     }
 }

@@ -50,7 +50,10 @@ final class FakeSystemd {
                 node.disk.remove(DEVICE_ENABLED);
                 stop(DEVICE);
             }
-            case "try-reload-or-restart" -> assertThat(units).containsExactly("sshd");
+            case "try-reload-or-restart" -> {
+                assertThat(units).singleElement().isIn("sshd", "pveproxy");
+                node.console(false).print("[" + units.getFirst() + " is reloaded]");
+            }
             default -> throw new AssertionError("systemctl " + arguments + " is not simulated");
         }
         return true;

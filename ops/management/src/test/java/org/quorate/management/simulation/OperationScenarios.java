@@ -202,6 +202,7 @@ final class OperationScenarios {
                         .assertingOff("b", "c"),
                 OperationScenario.of("rotate authkey", three, "b", rotateAuthkey("a")),
                 OperationScenario.of("rotate ca", three, "b", rotateCa()),
+                OperationScenario.of("ca rotate", three, "b", caRotate()),
                 OperationScenario.of("updatecerts --force", three, "", updatecerts("force", "1")),
                 OperationScenario.of("updatecerts with a damaged key of the CA", damaged, "", updatecerts()));
     }
@@ -408,7 +409,11 @@ final class OperationScenarios {
     }
 
     static Operation rotateCa() {
-        return on("a", (managedHost, operator) -> new CaRotation(managedHost).run(operator));
+        return on("a", (managedHost, operator) -> new CaRotation(managedHost, CaRotation.Scope.ALL_KEYS).run(operator));
+    }
+
+    static Operation caRotate() {
+        return on("a", (managedHost, operator) -> new CaRotation(managedHost, CaRotation.Scope.CA_KEY).run(operator));
     }
 
     static Operation updatecerts(String... options) {

@@ -101,7 +101,11 @@ public final class CertificateCheck extends HealthCheck {
                     "The cluster has not issued it. Install a valid certificate with its key as pveproxy-ssl.pem and pveproxy-ssl.key, or delete both files and run 'pvecm updatecerts'.");
         } else if (isCa && certificate.fault().isEmpty()) {
             finding.suggestFix(
-                    "Check the clocks. If they are right, replace the CA with 'quorate pvecm rotate ca' while all nodes are online.");
+                    "Check the clocks. If they are right, renew the CA with 'quorate pvecm updatecerts'.");
+        } else if (isCa && certificate.notAfterMs() != 0) {
+            finding.suggestFix(
+                    "Restore the CA's key if you can: 'quorate fs log PATH' lists its earlier versions. Otherwise, or if a rotation was"
+                            + " interrupted, run 'quorate pvecm ca rotate'. Clients must then trust the new CA.");
         } else if (isCa) {
             finding.suggestFix(
                     "Restore the CA's files if you can: 'quorate fs log PATH' lists their earlier versions. Otherwise create a new CA,"

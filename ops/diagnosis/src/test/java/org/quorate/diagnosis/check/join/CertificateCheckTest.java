@@ -18,6 +18,15 @@ class CertificateCheckTest {
     }
 
     @Test
+    void halfARotationIsNotLeftToUpdatecerts() {
+        Finding finding = FakeMounts.cluster()
+                .all("/tree/trust/certificates/0/fault", "does not match its key, priv/pve-root-ca.key")
+                .first(new CertificateCheck(), Severity.FAILURE);
+        assertThat(finding.command()).isEmpty();
+        assertThat(finding.toString()).contains("pvecm ca rotate");
+    }
+
+    @Test
     void aLostCaIsReportedOnce() {
         assertThat(FakeMounts.cluster()
                         .all("/tree/trust/certificates/0/fault", "is missing")
