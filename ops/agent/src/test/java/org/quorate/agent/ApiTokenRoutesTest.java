@@ -102,7 +102,8 @@ class ApiTokenRoutesTest {
 
     @Test
     void unknownLinesAndFieldsSurviveTheCreationAndTheRemovalOfAToken() throws IOException {
-        String users = "user:root@pam:1:0:::::::more:\ntoken:root@pam!old:0:1::more:\npool:web::100:nas:net1:\nfuture:x:\n# note\n";
+        String users =
+                "user:root@pam:1:0:::::::more:\ntoken:root@pam!old:0:1::more:\npool:web::100:nas:net1:\nfuture:x:\n# note\n";
         String secrets = "root@pam!old 1234 more\n";
         service.put("/etc/pve/user.cfg", users);
         service.put("/etc/pve/priv/token.cfg", secrets);
@@ -149,12 +150,14 @@ class ApiTokenRoutesTest {
                 "token-policy require-expiry=1|''|must begin with",
                 "Token_Policy: require-expiry=1|''|must begin with"
             })
-    void aPolicyThatForbidsATokenOrIsNotUnderstoodRefusesIt(String line, String form, String reason) throws IOException {
+    void aPolicyThatForbidsATokenOrIsNotUnderstoodRefusesIt(String line, String form, String reason)
+            throws IOException {
         String _ = create("");
         service.put("/etc/pve/datacenter.cfg", line);
         assertThat(service.asRoot("POST " + WATCH + '2', form).responseText()).contains("token-policy", reason);
         assertThat(service.asRoot("DELETE " + WATCH, "").status()).isEqualTo(200);
-        assertThat(service.text("/etc/pve/user.cfg") + service.text("/etc/pve/priv/token.cfg")).doesNotContain("watch");
+        assertThat(service.text("/etc/pve/user.cfg") + service.text("/etc/pve/priv/token.cfg"))
+                .doesNotContain("watch");
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.agent.alerts.linux.AlertService;
 import org.quorate.agent.dashboard.DashboardHandler;
 import org.quorate.agent.http.Router;
+import org.quorate.base.IpAddress;
 import org.quorate.base.RandomSource;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.transport.ClusterFactsCollector;
@@ -53,6 +55,7 @@ final class FakeService implements HostClock, RootAccount {
     /** The number of collections of facts that would have run the HA preflight. */
     final AtomicInteger preflights = new AtomicInteger();
 
+    final Map<String, String> versionInfo = new HashMap<>();
     final ManagedHost host;
     final Router router;
 
@@ -148,10 +151,12 @@ final class FakeService implements HostClock, RootAccount {
                 throw e.getCause();
             }
         };
-        InvocationHandler others = (_, method, _) -> switch (method.getName()) {
+        InvocationHandler others = (_, method, arguments) -> switch (method.getName()) {
             case "shortHostName" -> "n1";
             case "notice", "sync", "syncWhileResponsive" -> null;
             case "awaitedNodes" -> List.of();
+            case "resolve" -> List.of(IpAddress.of("192.0.2.7"));
+            case "versionInfo" -> versionInfo.getOrDefault(String.valueOf(arguments[0]), "");
             case "freshness" -> new PmxcfsControl.Freshness(staleReason, Map.of());
             default -> throw new AssertionError("a request has called " + method);
         };

@@ -3,7 +3,10 @@ package org.quorate.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +108,38 @@ class InventoryRoutesTest {
         service.put("/etc/pve/datacenter.cfg", "next-id: " + setting);
         service.put("/etc/pve/virtual-guest/used-guest-ids", used.replace(" ", "\r\n"));
         assertThat(service.asRoot("GET /cluster/nextid", "").responseText()).contains(answer);
+    }
+
+    @Test
+    void theFirstEntryOfTheStatusHasAValidClusterId() throws IOException {
+        String id = "abcdefghij234567klmn";
+        Path directory = Files.createDirectory(service.below(Path.of("/etc/pve/cluster-id")));
+        assertThat(get("/cluster/status")).doesNotContain("cluster-id");
+        Files.delete(directory);
+        for (String invalid : List.of("", id + "\r\n", id + "\n\n", id + 'a', id.replace('2', '1'))) {
+            service.put("/etc/pve/cluster-id", invalid);
+            assertThat(get("/cluster/status")).doesNotContain("cluster-id");
+        }
+        service.put("/etc/pve/cluster-id", id);
+        assertThat(get("/cluster/status")).contains("'type':'node'", "'cluster-id':'" + id + "'");
+        service.put("/etc/pve/cluster-id", id + '\n');
+        service.put("/etc/pve/.members", """
+                {"nodename": "n1", "cluster": {"name": "lab", "quorate": 1}, "nodelist": {"n1": {"id": 1, "online": 1}}}""");
+        assertThat(get("/cluster/status"))
+                .contains("'id':'cluster','cluster-id':'" + id + "'")
+                .containsOnlyOnce(id);
+    }
+
+    @Test
+    void theJoinInformationHasTheNewestVersionOfProxmox() throws IOException {
+        String node = " node {\n  name: n%1$d\n  nodeid: %1$d\n  ring0_addr: 192.0.2.%1$d\n }\n";
+        service.put(
+                "/etc/pve/corosync.conf",
+                "nodelist {\n" + node.formatted(1) + node.formatted(2) + node.formatted(3) + "}\n");
+        assertThat(get("/cluster/config/join")).doesNotContain("pve-version");
+        service.versionInfo.putAll(
+                Map.of("n1", "{\"version\":\"9.2.31\"}", "n2", "{\"version\":\"9.2.4\"}", "n3", "{"));
+        assertThat(get("/cluster/config/join")).contains("'pve-version':'9.2.31'");
     }
 
     @Test

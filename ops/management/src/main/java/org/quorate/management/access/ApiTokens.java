@@ -226,7 +226,9 @@ public final class ApiTokens {
             long latest = managedHost.time().instant().getEpochSecond() + policy.longNumber("max-lifetime", 0);
             expiry = token.longNumber("expire", policy.isOn("default-to-max-lifetime") ? latest : 0);
             if (expiry == 0 || expiry > latest) {
-                throw invalid("expire", demands + "an expiry within " + policy.text("max-lifetime") + " s, such as " + latest);
+                throw invalid(
+                        "expire",
+                        demands + "an expiry within " + policy.text("max-lifetime") + " s, such as " + latest);
             }
         }
         if (expiry == 0 && policy.isOn("require-expiry")) {

@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
 import org.quorate.config.file.ConfDocument;
+import org.quorate.ha.PveManagerVersion;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.store.Members;
 import org.quorate.ha.store.PveStore;
@@ -29,6 +31,7 @@ import org.quorate.management.spi.FileAccess;
 
 /** Builds the answers to the read-only requests (spec 70 §5, §5.1). */
 final class ClusterQueries {
+    private static final Path CLUSTER_ID = EtcPve.ROOT.resolve("cluster-id");
 
     private final ManagedHost managedHost;
     private final FileAccess files;
@@ -85,6 +88,7 @@ final class ClusterQueries {
                 .put("config_digest", Secrets.digest("SHA-1", conf.toBytes()))
                 .set("totem", totem(conf, user));
         Members members = members();
+        String newest = "";
         for (ConfDocument.Section section : conf.sections("nodelist", "node")) {
             String name = EditableCorosyncConf.read(section).name();
             Optional<String> announced = members.addressOf(name);
@@ -103,8 +107,13 @@ final class ClusterQueries {
                                     files.exists(new ClusterCertificates(managedHost).served(name))
                                             ? new ClusterCertificates(managedHost).fingerprint(name)
                                             : null));
+            String version = ApiJson.parse(
+                            managedHost.pmxcfs().versionInfo(name).getBytes(UTF_8))
+                    .path("version")
+                    .asText();
+            newest = PveManagerVersion.isBelow(newest, version) ? version : newest;
         }
-        return json;
+        return newest.isEmpty() ? json : json.put("pve-version", newest);
     }
 
     JsonNode status() throws IOException {
@@ -131,6 +140,10 @@ final class ClusterQueries {
                     .put("nodeid", 0)
                     .put("online", 1)
                     .put("ip", managedHost.address().toString()));
+        }
+        String id = files.isFile(CLUSTER_ID) ? files.text(CLUSTER_ID) : "";
+        if (id.matches("[a-z2-7]{20}\n?") && status.get(0) instanceof ObjectNode first) {
+            first.put("cluster-id", id.strip());
         }
         return status;
     }

@@ -21,14 +21,20 @@ final class GuestIds {
     private static final Path USED = EtcPve.ROOT.resolve("virtual-guest/used-guest-ids");
     private static final ParameterFormat BOUND = ParameterFormat.integer(0, 9_999_999_999L);
     private static final DatacenterSetting NEXT_ID = new DatacenterSetting(
-            "next-id", ParameterSchema.NONE.optional("lower", BOUND).optional("upper", BOUND).flag("unique").flag("enforce"));
+            "next-id",
+            ParameterSchema.NONE
+                    .optional("lower", BOUND)
+                    .optional("upper", BOUND)
+                    .flag("unique")
+                    .flag("enforce"));
 
     private GuestIds() {}
 
     static long next(FileAccess files, JsonNode guests) throws IOException {
         ValidatedParameters setting = NEXT_ID.read(files);
         SortedMap<Long, Long> taken = ranges(setting.isOn("unique") ? files.text(USED) : "");
-        guests.forEach(guest -> taken.merge(guest.path("vmid").asLong(), guest.path("vmid").asLong(), Math::max));
+        guests.forEach(guest ->
+                taken.merge(guest.path("vmid").asLong(), guest.path("vmid").asLong(), Math::max));
         long lower = setting.longNumber("lower", 100);
         long upper = setting.longNumber("upper", 1_000_000);
         long id = lower;
@@ -47,7 +53,10 @@ final class GuestIds {
     /** Returns the last id of each range by its first. */
     private static SortedMap<Long, Long> ranges(String text) throws OperationException {
         SortedMap<Long, Long> ranges = new TreeMap<>();
-        for (String line : text.lines().map(String::strip).filter(line -> !line.matches("(#.*)?")).toList()) {
+        for (String line : text.lines()
+                .map(String::strip)
+                .filter(line -> !line.matches("(#.*)?"))
+                .toList()) {
             List<Long> ends = line.matches("[0-9]{1,18}(-[0-9]{1,18})?")
                     ? Stream.of(line.split("-")).map(Long::valueOf).toList()
                     : List.of();

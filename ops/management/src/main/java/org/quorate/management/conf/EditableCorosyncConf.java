@@ -286,7 +286,10 @@ public final class EditableCorosyncConf {
         if (path.length == 1) {
             section.set(key, value);
         } else {
-            setOption(Objects.requireNonNullElseGet(section.section(path[0]), () -> section.addSection(path[0])), path[1], value);
+            setOption(
+                    Objects.requireNonNullElseGet(section.section(path[0]), () -> section.addSection(path[0])),
+                    path[1],
+                    value);
         }
     }
 

@@ -19,16 +19,19 @@ public record DatacenterSetting(String key, ParameterSchema properties) {
     /** Returns the properties. It throws unless it understands all of them, because it would otherwise lift a restriction. */
     public ValidatedParameters read(FileAccess files) throws IOException {
         String text = files.text(FILE);
-        Pattern misspelled = Pattern.compile("(?m)^(?!\\h*" + key + ":)[^\\w#\\n]*(?i)" + key.replace("-", ".?") + "(?![\\w-])");
+        Pattern misspelled =
+                Pattern.compile("(?m)^(?!\\h*" + key + ":)[^\\w#\\n]*(?i)" + key.replace("-", ".?") + "(?![\\w-])");
         if (misspelled.matcher(text).find()) {
             throw refusal("its line must begin with '" + key + ":'");
         }
         // The HA status and the doctor report the other faults of this file.
-        Map<String, String> values =
-                PropertyString.parse(DatacenterConfig.parse(text, _ -> {}).values().getOrDefault(key, ""), "");
+        Map<String, String> values = PropertyString.parse(
+                DatacenterConfig.parse(text, _ -> {}).values().getOrDefault(key, ""), "");
         Map<String, String> objections = properties.validate(values);
         if (!objections.isEmpty()) {
-            throw refusal(objections.entrySet().stream().map(each -> each.getKey() + ": " + each.getValue()).collect(Collectors.joining("; ")));
+            throw refusal(objections.entrySet().stream()
+                    .map(each -> each.getKey() + ": " + each.getValue())
+                    .collect(Collectors.joining("; ")));
         }
         return properties.check(values);
     }

@@ -92,8 +92,11 @@ public final class CaRotation {
             List<String> shell = node.equals(managedHost.name())
                     ? List.of("sh", "-c")
                     : SshKeys.loginOn(etcPve.conf().requiredNode(node));
-            if (!managedHost.programs().succeeds(Stream.concat(shell.stream(), Stream.of(RELOAD)).toArray(String[]::new))) {
-                operator.warn("cannot reload pveproxy on " + node + "; unless that node is off, run '" + RELOAD + "' there");
+            if (!managedHost
+                    .programs()
+                    .succeeds(Stream.concat(shell.stream(), Stream.of(RELOAD)).toArray(String[]::new))) {
+                operator.warn(
+                        "cannot reload pveproxy on " + node + "; unless that node is off, run '" + RELOAD + "' there");
             }
         }
     }
@@ -125,7 +128,8 @@ public final class CaRotation {
                     chain.isEmpty() ? Optional.empty() : CertificateIssuer.NodeNames.of(node, chain.getFirst());
             Path keyFile = ClusterCertificates.keyOf(file);
             lock.renew();
-            Optional<KeyPair> key = replacesAllKeys ? Optional.of(newKey()) : PrivateKeys.readPair(files.bytes(keyFile));
+            Optional<KeyPair> key =
+                    replacesAllKeys ? Optional.of(newKey()) : PrivateKeys.readPair(files.bytes(keyFile));
             if (identity.isPresent() && key.isPresent()) {
                 nodes.add(new NodeKey(file, identity.get(), key.get()));
                 continue;
@@ -134,7 +138,8 @@ public final class CaRotation {
                 // Only the node itself knows its address and domain. Without this key, updatecerts generates a new one.
                 files.deleteIfExists(keyFile);
             }
-            operator.warn((key.isPresent() ? file : keyFile) + " is missing or damaged; run 'pvecm updatecerts' on " + node);
+            operator.warn(
+                    (key.isPresent() ? file : keyFile) + " is missing or damaged; run 'pvecm updatecerts' on " + node);
         }
         return nodes;
     }

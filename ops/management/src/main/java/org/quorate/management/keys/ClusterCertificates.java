@@ -256,7 +256,9 @@ public final class ClusterCertificates {
     /** Returns nothing unless the CA's key and certificate are intact and belong together. */
     private Optional<Authority> authority() throws IOException {
         KeyPair key = PrivateKeys.readPair(files.bytes(CA_KEY)).orElse(null);
-        return key == null ? Optional.empty() : Optional.ofNullable(fitting(CA, key)).map(ca -> new Authority(key, ca));
+        return key == null
+                ? Optional.empty()
+                : Optional.ofNullable(fitting(CA, key)).map(ca -> new Authority(key, ca));
     }
 
     private Authority ensureAuthority(CaLock lock, OperatorConsole operator)
@@ -265,11 +267,14 @@ public final class ClusterCertificates {
         if (present.isPresent()) {
             return renewIfDue(present.get(), lock, operator);
         }
-        // A stalled rotation, or an operator who installs a CA, may be about to write the second file. A certificate of ours would
+        // A stalled rotation, or an operator who installs a CA, may be about to write the second file. A certificate of
+        // ours would
         // replace theirs, or sign under a name that the CA is about to lose.
-        if (PrivateKeys.readPair(files.bytes(CA_KEY)).isPresent() && !Pem.certificates(files.bytes(CA)).isEmpty()) {
-            throw new OperationException(CA + " does not match its key, " + CA_KEY
-                    + ". If the CA is being replaced, try again afterwards. Otherwise restore the file, or run 'pvecm ca rotate'.");
+        if (PrivateKeys.readPair(files.bytes(CA_KEY)).isPresent()
+                && !Pem.certificates(files.bytes(CA)).isEmpty()) {
+            throw new OperationException(
+                    CA + " does not match its key, " + CA_KEY
+                            + ". If the CA is being replaced, try again afterwards. Otherwise restore the file, or run 'pvecm ca rotate'.");
         }
         lock.renew();
         keepAside(CA, "is damaged or has lost its key, so the other nodes also need 'pvecm updatecerts'", operator);
@@ -361,7 +366,9 @@ public final class ClusterCertificates {
         return new CertificateIssuer.NodeNames(
                 node,
                 search.find() ? node + '.' + search.group(1) : node,
-                Stream.concat(Stream.of(managedHost.address()), listened.stream()).distinct().toList());
+                Stream.concat(Stream.of(managedHost.address()), listened.stream())
+                        .distinct()
+                        .toList());
     }
 
     /** Returns a new certificate of a node in PEM, and records its serial number. */
@@ -375,6 +382,7 @@ public final class ClusterCertificates {
         BigInteger serial = CaSerialFile.next(files.text(SERIAL));
         managedHost.etcPve().write(SERIAL, CaSerialFile.text(serial));
         Duration validity = Duration.ofDays(Math.min(days - 2, NODE_DAYS));
-        return Pem.of(issuer().node(names, key.getPublic(), serial, validity, authority.certificate, authority.key.getPrivate()));
+        return Pem.of(issuer().node(
+                        names, key.getPublic(), serial, validity, authority.certificate, authority.key.getPrivate()));
     }
 }

@@ -19,6 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.quorate.ha.HaException;
+import org.quorate.ha.daemons.linux.Pve2StatusService;
 import org.quorate.ha.store.Members;
 import org.quorate.host.FsControlClient;
 import org.quorate.host.FsControlFrame;
@@ -97,6 +99,16 @@ public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
         } catch (IOException e) {
             return new Freshness(
                     e.getCause() instanceof TimeoutException ? "pmxcfs hangs, or its disk does" : "", Map.of());
+        }
+    }
+
+    @Override
+    public String versionInfo(String node) {
+        try {
+            return new Pve2StatusService().nodeValue(node, "kv/version-info").orElse("");
+        } catch (HaException noAnswer) {
+            // The version only produces a hint, and must not keep a node from joining.
+            return "";
         }
     }
 

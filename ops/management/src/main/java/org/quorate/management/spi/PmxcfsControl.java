@@ -53,6 +53,11 @@ public interface PmxcfsControl {
         sync(timeoutSeconds);
     }
 
+    /** Returns the JSON that Proxmox VE on a node announces as {@code version-info}, or an empty string (spec 70 §3.5). */
+    default String versionInfo(String node) {
+        return "";
+    }
+
     /** Returns the nodes for whose files all writes wait. The list is empty if they do not wait for that reason. */
     List<AwaitedNode> awaitedNodes() throws IOException;
 

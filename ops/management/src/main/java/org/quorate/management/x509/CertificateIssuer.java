@@ -67,7 +67,10 @@ public final class CertificateIssuer {
     private static final int MAX_COMMON_NAME = 64;
 
     private static final List<ASN1ObjectIdentifier> CA_EXTENSIONS = List.of(
-            Extension.subjectKeyIdentifier, Extension.authorityKeyIdentifier, Extension.basicConstraints, Extension.keyUsage);
+            Extension.subjectKeyIdentifier,
+            Extension.authorityKeyIdentifier,
+            Extension.basicConstraints,
+            Extension.keyUsage);
 
     /** The loopback addresses of a node certificate, as the JDK formats them. */
     private static final List<String> LOOPBACK = List.of("127.0.0.1", "0:0:0:0:0:0:0:1");
@@ -130,7 +133,8 @@ public final class CertificateIssuer {
     public X509Certificate renewedCa(X509Certificate ca, PrivateKey key) throws GeneralSecurityException {
         X509CertificateHolder old = new JcaX509CertificateHolder(ca);
         Instant from = ca.getNotBefore().toInstant();
-        Duration validity = Duration.between(from, clock.instant().minus(BACKDATING).plus(TEN_YEARS));
+        Duration validity =
+                Duration.between(from, clock.instant().minus(BACKDATING).plus(TEN_YEARS));
         X509v3CertificateBuilder builder =
                 builder(old.getSubject(), randomSerial(), from, validity, old.getSubject(), ca.getPublicKey());
         for (Object type : old.getExtensionOIDs()) {
@@ -139,7 +143,8 @@ public final class CertificateIssuer {
             }
         }
         BasicConstraints constraints = BasicConstraints.fromExtensions(old.getExtensions());
-        return signCa(builder, key, identifier(ca), Objects.requireNonNullElse(constraints, new BasicConstraints(true)));
+        return signCa(
+                builder, key, identifier(ca), Objects.requireNonNullElse(constraints, new BasicConstraints(true)));
     }
 
     private static X509Certificate signCa(

@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 /** Writes keys and certificates in PEM exactly as OpenSSL 3 does, and reads certificates. {@link PrivateKeys} reads keys. */
 public final class Pem {
     private static final Base64.Encoder LINES = Base64.getMimeEncoder(64, new byte[] {'\n'});
-    private static final Pattern CERTIFICATE = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----\\R?");
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----\\R?");
 
     private Pem() {}
 

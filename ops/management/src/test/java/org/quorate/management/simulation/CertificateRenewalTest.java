@@ -83,6 +83,9 @@ class CertificateRenewalTest {
     }
 
     private X509Certificate ca() {
-        return Pem.certificates(node.files.content(EtcPve.ROOT.resolve("pve-root-ca.pem")).getBytes(UTF_8)).getFirst();
+        return Pem.certificates(node.files
+                        .content(EtcPve.ROOT.resolve("pve-root-ca.pem"))
+                        .getBytes(UTF_8))
+                .getFirst();
     }
 }

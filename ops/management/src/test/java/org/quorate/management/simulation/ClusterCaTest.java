@@ -83,14 +83,18 @@ class ClusterCaTest {
         String _ = openssl(request + "-subj /CN=root -keyout root.key -out root.pem");
         String _ = openssl(request + "-subj /CN=own -keyout own.key -out own.pem " + options);
         String key = Files.readString(directory.resolve("own.key"));
-        String bundle = Files.readString(directory.resolve("own.pem")) + Files.readString(directory.resolve("root.pem"));
-        return cluster -> write("a", KEY, key).run(cluster) && write("a", CA, bundle).run(cluster);
+        String bundle =
+                Files.readString(directory.resolve("own.pem")) + Files.readString(directory.resolve("root.pem"));
+        return cluster ->
+                write("a", KEY, key).run(cluster) && write("a", CA, bundle).run(cluster);
     }
 
     @Test
     void aCaWithoutKeyUsageGetsOneAndKeepsItsRestrictionsAndTheRestOfItsFile() throws Exception {
         FakeCluster cluster = THREE.copy();
-        assertThat(installCa("-addext nameConstraints=critical,excluded;DNS:example.org").run(cluster)).isTrue();
+        assertThat(installCa("-addext nameConstraints=critical,excluded;DNS:example.org")
+                        .run(cluster))
+                .isTrue();
         X509Certificate old = parse(file(cluster, CA));
         assertThat(updatecerts().run(cluster)).as("%s", cluster.transcript).isTrue();
 
@@ -119,7 +123,9 @@ class ClusterCaTest {
         cluster.advance(Duration.ofDays(2900));
         String before = file(cluster, "nodes/b/pve-ssl.pem");
         cluster.advance(Duration.ofDays(30));
-        assertThat(cluster.transcript).filteredOn(line -> line.contains("renewed the cluster's CA")).hasSize(1);
+        assertThat(cluster.transcript)
+                .filteredOn(line -> line.contains("renewed the cluster's CA"))
+                .hasSize(1);
         assertThat(file(cluster, "nodes/b/pve-ssl.pem")).isEqualTo(before);
         assertChainsVerify(cluster, "a", "b", "c");
     }
@@ -157,7 +163,8 @@ class ClusterCaTest {
             FakeCluster cluster = THREE.copy();
             assertThat(lock(id).run(cluster)).isTrue();
             assertThat(operation.run(cluster)).isFalse();
-            assertThat(cluster.transcript).anyMatch(line -> line.contains("'" + id + "' error: got lock request timeout"));
+            assertThat(cluster.transcript)
+                    .anyMatch(line -> line.contains("'" + id + "' error: got lock request timeout"));
             for (String name : List.of(CA, KEY, "nodes/a/pve-ssl.pem")) {
                 assertThat(file(cluster, name)).isEqualTo(file(THREE, name));
             }
@@ -170,11 +177,17 @@ class ClusterCaTest {
     @Test
     void updatecertsWaitsForARotationOfProxmoxAndFollowsIt() throws Exception {
         FakeCluster cluster = THREE.copy();
-        assertThat(lock("domain-pve-root-ca").run(cluster) && write("b", KEY, file(ROTATED, KEY)).run(cluster)).isTrue();
-        cluster.after(Duration.ofSeconds(20), () -> assertThat(on("b", (host, _) -> {
-                    host.etcPve().write(EtcPve.ROOT.resolve(CA), file(ROTATED, CA));
-                    host.files().delete(EtcPve.PRIVATE.resolve("lock/domain-pve-root-ca"));
-                }).run(cluster)).isTrue());
+        assertThat(lock("domain-pve-root-ca").run(cluster)
+                        && write("b", KEY, file(ROTATED, KEY)).run(cluster))
+                .isTrue();
+        cluster.after(
+                Duration.ofSeconds(20),
+                () -> assertThat(on("b", (host, _) -> {
+                                    host.etcPve().write(EtcPve.ROOT.resolve(CA), file(ROTATED, CA));
+                                    host.files().delete(EtcPve.PRIVATE.resolve("lock/domain-pve-root-ca"));
+                                })
+                                .run(cluster))
+                        .isTrue());
 
         assertThat(updatecerts().run(cluster)).isTrue();
         assertThat(file(cluster, CA)).isEqualTo(file(ROTATED, CA));
@@ -194,10 +207,14 @@ class ClusterCaTest {
     void aLockThatWasLostDuringTheWaitForTheOtherStopsTheRotation() {
         FakeCluster cluster = THREE.copy();
         assertThat(lock("authkey").run(cluster)).isTrue();
-        cluster.after(Duration.ofSeconds(20), () -> assertThat(on("b", (host, _) -> {
-                    host.files().delete(EtcPve.PRIVATE.resolve("lock/domain-pve-root-ca"));
-                    host.files().delete(EtcPve.PRIVATE.resolve("lock/authkey"));
-                }).run(cluster)).isTrue());
+        cluster.after(
+                Duration.ofSeconds(20),
+                () -> assertThat(on("b", (host, _) -> {
+                                    host.files().delete(EtcPve.PRIVATE.resolve("lock/domain-pve-root-ca"));
+                                    host.files().delete(EtcPve.PRIVATE.resolve("lock/authkey"));
+                                })
+                                .run(cluster))
+                        .isTrue());
 
         assertThat(caRotate().run(cluster)).isFalse();
         assertThat(cluster.transcript.getLast()).contains("the lock has expired");

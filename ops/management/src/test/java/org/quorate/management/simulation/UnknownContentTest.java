@@ -22,7 +22,9 @@ import org.quorate.management.simulation.OperationScenario.Operation;
 /** What Quorate does not know in Proxmox's files survives the operations that rewrite, move or copy them. */
 class UnknownContentTest {
     private static final FakeCluster TWO = withMachine(
-            after(withMachine(after(OperationScenarios.firstMachine(), OperationScenarios.create()), "b", "b", 2), add("b")),
+            after(
+                    withMachine(after(OperationScenarios.firstMachine(), OperationScenarios.create()), "b", "b", 2),
+                    add("b")),
             "c",
             "c",
             3);
@@ -34,11 +36,16 @@ class UnknownContentTest {
             "datacenter.cfg",
             "\nnext-id: enforce=1,lower=500,unique=1\ntoken-policy: max-lifetime=3600,require-privilege-separation=1\n"
                     + "future: a=1\nmigration: secure,future=1\n",
-            "storage.cfg", "future: x\n\tnodes b\n\tfuture 1\n",
-            "replication.cfg", "local: 100-0\n\ttarget c\n\tfuture 1\n",
-            "user.cfg", "pool:web::::net1:\n",
-            "virtual-guest/used-guest-ids", "500-510\n",
-            "future/file.cfg", "x");
+            "storage.cfg",
+            "future: x\n\tnodes b\n\tfuture 1\n",
+            "replication.cfg",
+            "local: 100-0\n\ttarget c\n\tfuture 1\n",
+            "user.cfg",
+            "pool:web::::net1:\n",
+            "virtual-guest/used-guest-ids",
+            "500-510\n",
+            "future/file.cfg",
+            "x");
 
     private static String file(FakeCluster cluster, String label, String name) throws Exception {
         return cluster.node(label).inspector().files().text(EtcPve.ROOT.resolve(name));
@@ -97,10 +104,14 @@ class UnknownContentTest {
                 write("c", "nodes/c/lxc/300.conf", GUEST),
                 add("c", "force", "1"),
                 write("b", "nodes/b/qemu-server/100.conf", GUEST),
-                each -> SHARED.entrySet().stream().allMatch(file -> write("a", file.getKey(), file.getValue()).run(each)));
+                each -> SHARED.entrySet().stream()
+                        .allMatch(file ->
+                                write("a", file.getKey(), file.getValue()).run(each)));
         cluster.addName("second", cluster.node("b"));
         FakeCluster left = after(
-                cluster, rename("b", "second"), on("b", (host, operator) -> new ClusterLeave(host).run(true, operator)));
+                cluster,
+                rename("b", "second"),
+                on("b", (host, operator) -> new ClusterLeave(host).run(true, operator)));
 
         assertThat(file(left, "a", "nodes/c/lxc/300.conf")).isEqualTo(GUEST);
         assertThat(file(left, "b", "nodes/second/qemu-server/100.conf")).isEqualTo(GUEST);
