@@ -71,19 +71,42 @@ build_pve_cluster() {
         /usr/bin/pmxcfs /usr/bin/create_pmxcfs_db /usr/share/man/man8/pmxcfs.8.gz /usr/share/perl5/PVE/{Cluster,IPCC}.pm
 }
 
-# Installs the packages of Proxmox VE $1 above corosync. The apt hook of proxmox-ve is left out, because not every node has it.
-install_proxmox_above_corosync() {
-    local cluster=8.1.3 manager=8.4.21 least=8.0.5
-    [ "$1" = 8 ] || cluster=9.1.6 manager=9.2.11 least=9.0.1
+# Builds pve-ha-manager in the version $1.
+build_pve_ha_manager() {
+    build_stand_in pve-ha-manager "$1" 'Depends: pve-cluster' pve-ha-lrm /usr/sbin/pve-ha-lrm
+}
+
+# Builds /root/stand-ins/corosync.deb in the version $1 from Debian's package, which apt has kept, so that the ring still works.
+build_corosync() {
+    local root=/root/stand-ins/corosync
+    rm -rf "$root"
+    dpkg-deb --raw-extract /var/cache/apt/archives/corosync_*.deb "$root"
+    sed -i "s/^Version: .*/Version: $1/" "$root/DEBIAN/control"
+    dpkg-deb -Znone --build "$root" "$root.deb" >/dev/null
+}
+
+# Builds the packages of Proxmox VE $1 (8, 9.2 or 9.3) above corosync. The apt hook of proxmox-ve is left out, because not every node
+# has it.
+build_proxmox_above_corosync() {
+    local cluster ha qemu manager needs
+    case $1 in
+    8) cluster=8.1.3 ha=4.0.7 qemu=8.4.1 manager=8.4.21 needs='pve-cluster (>= 8.0.5), pve-ha-manager' ;;
+    9.2) cluster=9.1.6 ha=5.2.0 qemu=9.2.1 manager=9.2.11 needs='pve-cluster (>= 9.0.1), pve-ha-manager' ;;
+    9.3) cluster=9.1.17 ha=5.2.8 qemu=9.2.26 manager=9.3.1 needs='pve-cluster (>= 9.1.13), pve-ha-manager (>= 5.2.7)' ;;
+    esac
     build_pve_cluster $cluster
     build_stand_in libpve-cluster-perl $cluster '' '' /usr/share/perl5/PVE/DataCenterConfig.pm
     build_stand_in libpve-cluster-api-perl $cluster 'Depends: libpve-cluster-perl' '' \
         /usr/bin/pvecm /usr/share/bash-completion/completions/pvecm /usr/share/zsh/vendor-completions/_pvecm
-    build_stand_in pve-ha-manager 4.0.7 'Depends: pve-cluster' pve-ha-lrm /usr/sbin/pve-ha-lrm
-    build_stand_in qemu-server ${manager%.*}.1 'Depends: pve-cluster' '' /usr/sbin/qm
-    build_stand_in pve-manager $manager "Depends: pve-cluster (>= $least), libpve-cluster-api-perl, pve-ha-manager, qemu-server" pveproxy \
+    build_pve_ha_manager $ha
+    build_stand_in qemu-server $qemu 'Depends: pve-cluster' '' /usr/sbin/qm
+    build_stand_in pve-manager $manager "Depends: $needs, libpve-cluster-api-perl, qemu-server" pveproxy \
         /usr/bin/pveproxy /usr/bin/pvesh
     build_stand_in proxmox-ve ${manager%.*}.0 'Depends: pve-manager, qemu-server' ''
+}
+
+install_proxmox_above_corosync() {
+    build_proxmox_above_corosync "$1"
     dpkg -i /root/stand-ins/*.deb
 }
 

@@ -4,26 +4,34 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.util.List;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out which release of Proxmox VE is installed. It reads dpkg's database itself, because the sandbox of pmxcfs runs no programs. */
 public final class ProxmoxVersion {
+    public static final String PVE_CLUSTER = "pve-cluster";
+
     private static final Path DPKG_STATUS = Path.of("/var/lib/dpkg/status");
 
-    private record Reading(FileTime changed, String version) {}
+    private record Reading(FileTime changed, Map<String, String> versions) {}
 
     private static volatile @Nullable Reading last;
 
     private ProxmoxVersion() {}
 
-    /** Returns the version of the package pve-cluster, such as {@code 9.1.6}, or an empty string if it is not installed. */
+    /** Returns the version of the package pve-cluster, or an empty string if it is not installed. */
     public static String ofPveCluster() throws IOException {
+        return ofFollowedPackages().getOrDefault(PVE_CLUSTER, "");
+    }
+
+    /** Returns the version of each {@link FollowedPackage} that is installed, by its name. */
+    public static Map<String, String> ofFollowedPackages() throws IOException {
         try {
             FileTime changed = Files.getLastModifiedTime(DPKG_STATUS);
             Reading reading = last;
@@ -31,28 +39,28 @@ public final class ProxmoxVersion {
                 reading = new Reading(changed, read(DPKG_STATUS));
                 last = reading;
             }
-            return reading.version;
+            return reading.versions;
         } catch (NoSuchFileException noDpkg) {
-            return "";
+            return Map.of();
         }
     }
 
-    static String read(Path status) throws IOException {
+    /** dpkg writes the name and the status of a package before its version. */
+    static Map<String, String> read(Path status) throws IOException {
+        Map<String, String> versions = new TreeMap<>();
         try (BufferedReader lines = Files.newBufferedReader(status, ISO_8859_1)) {
-            List<String> fields = lines.lines()
-                    .dropWhile(line -> !line.equals("Package: pve-cluster"))
-                    .takeWhile(line -> !line.isEmpty())
-                    .toList();
-            if (fields.stream().anyMatch(line -> line.matches("Status: .* (not-installed|config-files)"))) {
-                return "";
+            String name = "";
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.startsWith("Package: ")) {
+                    name = line.substring("Package: ".length());
+                } else if (line.startsWith("Status: ") && line.matches(".* (not-installed|config-files)")) {
+                    name = "";
+                } else if (line.startsWith("Version: ")
+                        && FollowedPackage.ALL.stream().map(FollowedPackage::name).anyMatch(name::equals)) {
+                    versions.put(name, line.substring("Version: ".length()));
+                }
             }
-            return fields.stream()
-                    .filter(line -> line.startsWith("Version: "))
-                    .map(line -> line.substring("Version: ".length()))
-                    .findFirst()
-                    .orElse("");
-        } catch (UncheckedIOException e) {
-            throw new IOException("cannot read " + status, e);
         }
+        return Collections.unmodifiableMap(versions);
     }
 }

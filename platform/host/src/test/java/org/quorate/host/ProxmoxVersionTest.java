@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,19 +19,19 @@ class ProxmoxVersionTest {
             Status: hold ok installed
             Version: 8.1.3
 
-            Package: pve-manager
+            Package: pve-ha-manager
             Status: deinstall ok config-files
-            Version: 8.4.21
+            Version: 4.0.7
+
+            Package: corosync
+            Status: install ok unpacked
+            Version: 3.2.0-pve1
+            Config-Version: 3.1.10-pve3
             """;
 
     @Test
-    void onlyAnInstalledPackageOfThatNameCounts(@TempDir Path directory) throws IOException {
-        Path file = directory.resolve("status");
-        assertThat(ProxmoxVersion.read(Files.writeString(file, STATUS))).isEqualTo("8.1.3");
-        assertThat(ProxmoxVersion.read(
-                        Files.writeString(file, STATUS.replace("hold ok installed", "deinstall ok config-files"))))
-                .isEmpty();
-        assertThat(ProxmoxVersion.read(Files.writeString(file, STATUS.replace("pve-cluster\n", "other\n"))))
-                .isEmpty();
+    void onlyAnInstalledPackageOfTheTableCounts(@TempDir Path directory) throws IOException {
+        assertThat(ProxmoxVersion.read(Files.writeString(directory.resolve("status"), STATUS)))
+                .isEqualTo(Map.of("pve-cluster", "8.1.3", "corosync", "3.2.0-pve1"));
     }
 }

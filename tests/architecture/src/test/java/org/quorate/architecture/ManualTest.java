@@ -54,6 +54,16 @@ class ManualTest {
                 .containsExactly("docs/reference/previews.md");
     }
 
+    @Test
+    void theReadmeNamesTheVersionsThatTheReleaseFollows() throws IOException {
+        List<String> rows = Files.readAllLines(RepositoryFiles.ROOT.resolve("platform/host/src/main/resources/org/quorate/host/followed-versions")).stream()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.replaceFirst("(\\S+) +(\\S+).*", "| `$1` | $2 |"))
+                .toList();
+        assertThat(rows).isNotEmpty();
+        assertThat(pages.get("README.md")).contains("|---|---|\n" + String.join("\n", rows) + "\n\n");
+    }
+
     /** A clone may have no tags. Only the newest entry can lack its commit, because {@code ./release} adds it afterwards. */
     @Test
     void theChangelogNamesTheCommitOfEachEarlierRelease() {

@@ -37,6 +37,7 @@ class DlmObstacleScriptTest {
             write(program, "#!/bin/sh\n[ \"$1\" = --quiet ] || echo " + program + " \"$@\"\n");
         }
         write("proving-node", "#!/bin/sh\n");
+        write("newer-packages", "#!/bin/sh\n");
         write("id", "#!/bin/sh\necho 0\n");
         install("files/" + BIN + "dlm-obstacle");
         install("proxmox/restart-daemons");

@@ -40,7 +40,7 @@ class PackageRelationsTest extends BootedMachinesTestBase {
     @Order(2)
     void aptRefusesOnProxmoxBeforeItInstallsADependency() {
         one.output("dpkg --remove libnss3-tools");
-        for (String build : List.of("3.1.7-pve3", "3.1.9-pve1", "3.1.10-pve2~bpo12+1", "3.1.10-pve3")) {
+        for (String build : List.of("3.1.7-pve3", "3.1.9-pve1", "3.1.10-pve2~bpo12+1", "3.2.0-pve1", "4.0.0-pve1")) {
             one.output(STAND_INS + "install_proxmox_library " + build);
             assertThat(refusedWithoutAChange(APT_GET)).contains("unmet dependencies");
         }

@@ -19,15 +19,15 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
 
     private static final String INSTALL = "apt-get -y install /media/quorate-proxmox.deb";
     private static final String DAEMONS = "systemctl show -p InvocationID corosync pve-cluster";
-    private static final String RUNS_QUORATE = "grep -qs org.quorate /proc/$(pidof corosync)/cmdline";
+    static final String RUNS_QUORATE = "grep -qs org.quorate /proc/$(pidof corosync)/cmdline";
     private static final String STILL_PROXMOX = "QR-SVC-021";
-    private static final String LOSSES = "journalctl -u corosync | grep -c non-primary; true";
+    static final String LOSSES = "journalctl -u corosync | grep -c non-primary; true";
 
     private String standIns = "";
     private String filesOfProxmox = "";
 
-    /** Returns the major release of Proxmox VE. */
-    abstract int proxmox();
+    /** Returns the release of Proxmox VE that the nodes begin with, as {@code stand-ins.sh} names it. */
+    abstract String proxmox();
 
     void proxmoxCluster() throws IOException {
         standIns = withStandIns();
@@ -169,7 +169,7 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
     @Order(5)
     void upgradesOfTheirsAndOursKeepQuorate() {
         String losses = two.output(LOSSES);
-        one.output(standIns + "build_pve_cluster " + proxmox() + ".1.9; dpkg -i /root/stand-ins/pve-cluster.deb;"
+        one.output(standIns + "build_pve_cluster " + proxmox().charAt(0) + ".1.9; dpkg -i /root/stand-ins/pve-cluster.deb;"
                 + "dpkg --force-confold -i /var/cache/apt/archives/corosync_*.deb");
         assertOneCluster(one, two, three);
         one.output(RUNS_QUORATE);

@@ -14,8 +14,8 @@ class ProxmoxVe8Test extends ProxmoxTestBase {
     private static final String OLD_RELEASE = "d05a687e";
 
     @Override
-    int proxmox() {
-        return 8;
+    String proxmox() {
+        return "8";
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.quorate.diagnosis.fact;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.quorate.host.ProxmoxVersion;
 
 /** Builds {@link NodeFacts}, which documents the components. One that is not set is empty, 0 or {@code null}. */
 public final class NodeFactsBuilder {
@@ -23,7 +24,7 @@ public final class NodeFactsBuilder {
     private @Nullable QdeviceFacts device;
     private List<LoggedEvent> events = List.of();
     private List<CollectedLogLine> log = List.of();
-    private String pveCluster = "";
+    private Map<String, String> packages = Map.of();
     private @Nullable HaFacts ha;
     private @Nullable NetworkFacts network;
     private @Nullable ServiceFacts services;
@@ -113,8 +114,8 @@ public final class NodeFactsBuilder {
         return this;
     }
 
-    public NodeFactsBuilder pveCluster(String pveCluster) {
-        this.pveCluster = pveCluster;
+    public NodeFactsBuilder packages(Map<String, String> packages) {
+        this.packages = packages;
         return this;
     }
 
@@ -177,7 +178,8 @@ public final class NodeFactsBuilder {
                 device,
                 events,
                 log,
-                pveCluster,
+                packages.getOrDefault(ProxmoxVersion.PVE_CLUSTER, ""),
+                packages,
                 ha,
                 network,
                 services,

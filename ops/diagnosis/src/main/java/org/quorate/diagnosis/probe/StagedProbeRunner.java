@@ -67,7 +67,7 @@ final class StagedProbeRunner {
             PendingProbe<List<ProcessFacts>> programs,
             PendingProbe<List<Acknowledgement>> acknowledged,
             PendingProbe<List<RunQueueFacts.Program>> busiest,
-            PendingProbe<String> pveCluster) {}
+            PendingProbe<Map<String, String>> packages) {}
 
     /** What corosync.conf and the process list say, and the probes that need it. */
     private record SecondStage(
@@ -232,7 +232,7 @@ final class StagedProbeRunner {
                 probeExecutor.ask(NodeFacts.PROGRAMS, () -> ProcessProbe.read(nodePaths)),
                 probeExecutor.ask(NodeFacts.ACKNOWLEDGEMENTS, AcknowledgementFile.of(nodePaths)::read),
                 probeExecutor.askIf(isMachine, "the busiest programs", CpuProbe::busiest, List.of()),
-                probeExecutor.askIf(isMachine, NodeFacts.PVE_CLUSTER, ProxmoxVersion::ofPveCluster, ""));
+                probeExecutor.askIf(isMachine, NodeFacts.PVE_CLUSTER, ProxmoxVersion::ofFollowedPackages, Map.of()));
     }
 
     private Optional<RingProbe.Reading> readRing() throws IOException, InterruptedException {
@@ -418,7 +418,7 @@ final class StagedProbeRunner {
                 .device(second.device().or(Optional.empty(), whole).orElse(null))
                 .events(events)
                 .log(lastOf(log, LOG_LINES).stream().map(CodedLogLine::line).toList())
-                .pveCluster(first.pveCluster().or("", whole))
+                .packages(first.packages().or(Map.of(), whole))
                 .ha(collectHa(
                         second,
                         InterruptedActions.join(second.haEvents().or(List.of(), whole), events, services, nowMs),

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.quorate.diagnosis.check.conf.UntestedProxmoxCheck;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.PlatformFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.transport.StandaloneCollector;
+import org.quorate.host.FollowedPackage;
 
 /**
  * Says whether Quorate's packages and daemon would accept a cluster. The architecture needs no rule, because only a
@@ -75,13 +75,17 @@ final class Compatibility {
             add(unknown, id, NodeFacts.PVE_CLUSTER + " could not be read");
         } else if (OLD_PROXMOX.matcher(version).matches()) {
             add(obstacles, id, "pve-cluster " + version + " is too old. Upgrade to Proxmox VE 8 or 9");
-        } else if (UntestedProxmoxCheck.isNewer(version)) {
-            add(unknown, id, "pve-cluster " + version + " is newer than this release of Quorate");
         } else if (version.isEmpty() && platform.corosyncLibrary().contains("-pve")) {
             add(
                     obstacles,
                     id,
                     "libcorosync-common4 is Proxmox's build, but pve-cluster is not installed. Install Debian's build");
+        }
+        for (FollowedPackage followed : FollowedPackage.ALL) {
+            String installed = facts.versionOf(followed.name());
+            if (followed.isOlderThan(installed)) {
+                add(unknown, id, followed.name() + ' ' + installed + " is newer than " + followed.version() + ", which this release of Quorate follows");
+            }
         }
     }
 

@@ -27,7 +27,8 @@ class CompatibilityTest {
         "debian 11, '', '', no",
         "debian 12, 7.3-3, '', no",
         "debian 12, '', 3.1.9-pve1, no",
-        "debian 13, 10.0.1, '', unknown",
+        "debian 13, 9.1.17, 3.2.0-pve1, yes",
+        "debian 13, 9.1.18, 3.2.0-pve1, unknown",
         "ubuntu 24.04, '', '', unknown"
     })
     void theSystemOfEveryNodeCounts(String system, String pveCluster, String library, String accepted) {
@@ -35,6 +36,14 @@ class CompatibilityTest {
                 new FakeClusterFacts(2).set(2, "/pve_cluster", pveCluster),
                 new PlatformFacts(false, system, true, true, library, List.of(), List.of()));
         assertThat(compatibility.json().path("accepted").asText()).isEqualTo(accepted);
+    }
+
+    @Test
+    void eachNewerPackageIsNamed() {
+        FakeClusterFacts cluster = new FakeClusterFacts(2).set(2, "/packages", Map.of("pve-ha-manager", "5.2.9", "corosync", "3.2.1-pve1"));
+        assertThat(of(cluster, DEBIAN).text())
+                .startsWith("It is unknown")
+                .contains("pve-ha-manager 5.2.9 is newer than 5.2.8", "corosync 3.2.1-pve1 is newer than 3.2.0-pve1");
     }
 
     @Test

@@ -1,54 +1,47 @@
 package org.quorate.diagnosis.check.conf;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.host.FollowedPackage;
 
-/** Reports a release of Proxmox VE that is newer than those whose cluster file system Quorate implements. */
+/** Reports each version of Proxmox's packages that is newer than the one that Quorate follows. */
 public final class UntestedProxmoxCheck extends HealthCheck {
-    private static final int MAJOR = 9;
-    private static final int MINOR = 1;
-    private static final Pattern VERSION = Pattern.compile("(?:\\d+:)?(\\d{1,6})\\.(\\d{1,6})");
-
     public UntestedProxmoxCheck() {
         super("QR-CONF-018", DoctorCheckStage.RISK, "Proxmox VE is newer than this release of Quorate", """
-                Quorate runs the cluster file system in place of the one in Proxmox's package pve-cluster. A newer
-                release of that package may use requests or files that this release of Quorate does not know.
+                Quorate follows exact versions of pve-cluster, pve-ha-manager and corosync. Even a patch level or a
+                revision beyond them may use requests, commands or files that this release does not know. The finding
+                says what to watch. An acknowledgement covers that version on all nodes, and no other version.
                 """);
     }
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        for (RespondingNode node : exam.nodes()) {
-            boolean runsQuorate = node.facts()
-                    .program(ProcessFacts.FILES)
-                    .filter(ProcessFacts::isQuorate)
-                    .isPresent();
-            if (runsQuorate && isNewer(node.facts().pveCluster())) {
-                exam.report(
-                                Severity.WARNING,
-                                node.id(),
-                                "pve-cluster " + node.facts().pveCluster() + " on " + node
-                                        + " is newer than its Quorate")
-                        .because("this release of Quorate follows pve-cluster up to " + MAJOR + '.' + MINOR)
-                        .suggestFix(
-                                "Upgrade Quorate on that node, or return to Proxmox's daemons with 'apt remove quorate-proxmox'.");
+        for (FollowedPackage followed : FollowedPackage.ALL) {
+            Map<String, List<String>> nodesByVersion = new TreeMap<>();
+            for (RespondingNode node : exam.nodes()) {
+                String installed = node.facts().versionOf(followed.name());
+                // The standalone doctor also examines nodes without Quorate.
+                boolean hasQuorate = node.facts().unit(SystemdUnitFacts.API).isPresent()
+                        || node.facts().programs().stream().anyMatch(ProcessFacts::isQuorate);
+                if (hasQuorate && followed.isOlderThan(installed)) {
+                    nodesByVersion.computeIfAbsent(installed, _ -> new ArrayList<>()).add(node.name());
+                }
             }
+            // Only the advice names the nodes, so that an acknowledgement lasts while an upgrade reaches the other nodes.
+            nodesByVersion.forEach((version, nodes) -> exam.report(Severity.WARNING, 0, followed.name() + ' ' + version + " is newer than this release of Quorate")
+                    .because("this release follows " + followed.name() + " up to " + followed.version())
+                    .suggestFix("It is installed on " + TextFormatting.all(nodes) + ". Upgrade Quorate if a newer release exists. Until then, watch "
+                            + followed.watch() + ". If all works, accept this version with 'quorate doctor --acknowledge " + code() + "'."));
         }
-    }
-
-    /** Returns whether a version of pve-cluster is newer than those that this release follows. */
-    public static boolean isNewer(String version) {
-        Matcher numbers = VERSION.matcher(version);
-        if (!numbers.lookingAt()) {
-            return false;
-        }
-        int major = Integer.parseInt(numbers.group(1));
-        return major > MAJOR || (major == MAJOR && Integer.parseInt(numbers.group(2)) > MINOR);
     }
 }
