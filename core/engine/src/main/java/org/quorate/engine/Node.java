@@ -179,6 +179,9 @@ public final class Node {
         if (!policy.guardsTies()) {
             services.votequorum().leaveTiesUnguarded();
         }
+        if (!policy.knowsExtraInfo()) {
+            services.warnOfExtraInfo();
+        }
         if (policy.evictsPmxcfs()) {
             services.cpg().evictUnresponsivePmxcfs();
         }

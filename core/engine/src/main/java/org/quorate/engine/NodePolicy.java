@@ -51,6 +51,11 @@ public interface NodePolicy extends KnetPolicy, TotemPolicy {
         return true;
     }
 
+    /** Returns whether the extra information of corosync 3.2's QDevice is accepted without a warning. */
+    default boolean knowsExtraInfo() {
+        return true;
+    }
+
     /** Returns whether a new ring leaves out the vote of a QDevice whose timeout has passed during a pause. */
     default boolean dropsExpiredDeviceVote() {
         return true;

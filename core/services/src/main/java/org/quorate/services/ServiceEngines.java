@@ -50,6 +50,8 @@ public final class ServiceEngines implements TotemListener {
     private static final String VOTEQUORUM_PROVIDER = "corosync_votequorum";
     private static final long STATISTICS_PERIOD_NANOS = 1_500_000_000L;
     private static final int LOWEST_PRIORITY = 0;
+    /** Corosync 3.2 sends this votequorum message whenever its QDevice unregisters. It is only for display (spec 30 §4.1). */
+    private static final int QDEVICE_EXTRA_INFO = 4;
 
     private final Cmap cmap;
     private final NodeAddressLookup addresses;
@@ -72,6 +74,7 @@ public final class ServiceEngines implements TotemListener {
     /** The loaded services, which are iterated in ascending order of service number. */
     private final Map<ServiceId, ServiceEngine> loaded = new EnumMap<>(ServiceId.class);
 
+    private boolean knowsExtraInfo = true;
     private boolean started;
     private boolean stopping;
 
@@ -325,6 +328,9 @@ public final class ServiceEngines implements TotemListener {
         if (service == null || engine == null) {
             return;
         }
+        if (service == ServiceId.VOTEQUORUM && function == QDEVICE_EXTRA_INFO && knowsExtraInfo) {
+            return;
+        }
         if (function >= service.messageFunctions()) {
             log.log(
                     LogSubsystem.MAIN,
@@ -403,6 +409,11 @@ public final class ServiceEngines implements TotemListener {
     /** Delegates to {@link ServiceMessageSender#dropWhenFull}. */
     public void dropControlMessagesWhenFull() {
         channel.dropWhenFull();
+    }
+
+    /** Makes the extra information of a QDevice an unknown message. Only the replay of older recordings needs this. */
+    public void warnOfExtraInfo() {
+        knowsExtraInfo = false;
     }
 
     /** Returns the gate that every client request has to pass. */

@@ -153,7 +153,7 @@ final class RecordAndReplayCommandTest {
         List<Path> before = inStateDirectory(daemon);
         assertThat(Main.execute("record", "--without-payloads", "--socket", socket(), file("b.rec")))
                 .isEqualTo(ExitCode.OK);
-        assertThat(plain(Path.of(file("b.rec")))).doesNotContain(SAID).contains("group", "quorate recording 2.15");
+        assertThat(plain(Path.of(file("b.rec")))).doesNotContain(SAID).contains("group", "quorate recording 2.16");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(Path.of(file("b.rec")))))
                 .isEqualTo("rw-------");
         assertThat(inStateDirectory(daemon)).as("nothing with payloads stays").isEqualTo(before);
@@ -350,7 +350,7 @@ final class RecordAndReplayCommandTest {
         Files.write(bad, later);
         assertRefusedFile(
                 bad,
-                "this is a recording of layout 3.15, which this program cannot read: use the program that wrote it");
+                "this is a recording of layout 3.16, which this program cannot read: use the program that wrote it");
 
         Files.writeString(bad, "totem {\n  version: 2\n}\n");
         assertRefusedFile(bad, "this is not a Quorate recording");

@@ -33,7 +33,8 @@ final class StoredRecordingsTest {
         "9, 5ef074ef/writes-and-crash.rec, Members left: 3",
         "2.12, 2c45e39f/writes-and-crash.rec, Members left: 3",
         "2.13, 957c6695/replayed-packets.rec, Members joined: 3 left: 3",
-        "2.14, a936d772/tie-breaker.rec, Members left: 1"
+        "2.14, a936d772/tie-breaker.rec, Members left: 1",
+        "2.15, e610bb74/extra-information.rec, discarded unknown message 4 for service 5"
     })
     void theLayoutOfAReleaseReplaysBitForBit(String layout, String name, String event) {
         Path file = STORED.resolve(name);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 record RecordingVersion(int format, int behavior) {
     /** The version that this program writes. The behavior must grow when the same inputs give other outputs. */
-    static final RecordingVersion CURRENT = new RecordingVersion(2, 15);
+    static final RecordingVersion CURRENT = new RecordingVersion(2, 16);
 
     private static final RecordingVersion FIRST = new RecordingVersion(1, 2);
     private static final int ONE_DIGIT_FORMAT = 2;

@@ -9,7 +9,7 @@ public enum ServiceId {
     CPG(2, 1, 7, 13, bits(0, 1, 2, 9, 10, 11, 12), "cpg", "corosync cluster closed process group service v1.01"),
     QUORUM(3, 1, 0, 5, 0, "quorum", "corosync cluster quorum service v0.1"),
     PLOAD(4, 1, 2, 0, 0, "pload", "corosync profile loading service"),
-    VOTEQUORUM(5, 2, 4, 10, 0, "votequorum", "corosync vote quorum service v1.0"),
+    VOTEQUORUM(5, 2, 4, 12, 0, "votequorum", "corosync vote quorum service v1.0"),
     MON(6, 1, 0, 0, 0, "mon", "corosync resource monitoring service"),
     WD(7, 1, 0, 0, 0, "wd", "corosync watchdog service");
 

@@ -64,7 +64,7 @@ public final class QuorumDevice {
         return ringId;
     }
 
-    private boolean isRegistered() {
+    public boolean isRegistered() {
         return nodeVoteTable.us.has(VotequorumNodeFlags.QDEVICE_REGISTERED);
     }
 

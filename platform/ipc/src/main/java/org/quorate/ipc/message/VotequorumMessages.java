@@ -18,11 +18,14 @@ public final class VotequorumMessages {
     public static final int DEVICE_UPDATE = 7;
     public static final int DEVICE_POLL = 8;
     public static final int DEVICE_MASTER_WINS = 9;
+    public static final int SET_EXTRA_INFO = 10;
+    public static final int GET_EXTRA_INFO = 11;
 
     /** The ID of all responses that have no body. */
     public static final int STATUS_RESPONSE = 0;
 
     public static final int INFO_RESPONSE = 1;
+    public static final int EXTRA_INFO_RESPONSE = 6;
 
     public static final int QUORUM_EVENT = 3;
     public static final int EXPECTED_VOTES_EVENT = 4;
@@ -237,6 +240,14 @@ public final class VotequorumMessages {
                     n[7],
                     n[8],
                     IpcFieldCodec.text(buffer, offset + DEVICE_NAME, DEVICE_NAME_BYTES));
+        }
+    }
+
+    /** The response to get extra info if there is none, 32 bytes: size u32 @24, which is 0. */
+    public record NoExtraInfo(int error) implements IpcMessage {
+        @Override
+        public byte[] encode() {
+            return IpcMessageHeader.response(EXTRA_INFO_RESPONSE, 32, error);
         }
     }
 

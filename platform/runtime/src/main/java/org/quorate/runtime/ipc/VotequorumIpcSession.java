@@ -127,6 +127,11 @@ final class VotequorumIpcSession extends ServiceIpcSession implements Votequorum
                                 ? StatusCode.INVALID_PARAM
                                 : votequorum.device().setMasterWins(request.name(), request.allow()));
             }
+            // Quorate keeps and sends no extra information, because corosync 3.1 logs a warning for each such message.
+            case VotequorumMessages.SET_EXTRA_INFO ->
+                status(votequorum.device().isRegistered() ? StatusCode.NOT_SUPPORTED : StatusCode.NOT_EXIST);
+            case VotequorumMessages.GET_EXTRA_INFO ->
+                reply(new VotequorumMessages.NoExtraInfo(StatusCode.NOT_EXIST.number()));
             default -> malformed();
         }
     }

@@ -24,12 +24,21 @@ public final class LegacyPolicies {
             case 12 -> Optional.of(new KeepsReplayedNumbers());
             case 13 -> Optional.of(new CountsExpiredVotes());
             case 14 -> Optional.of(new LeavesTiesUnguarded());
+            case 15 -> Optional.of(new WarnsOfExtraInfo());
             default -> Optional.empty();
         };
     }
 
+    /** The release 1.1.1. */
+    private static class WarnsOfExtraInfo implements NodePolicy {
+        @Override
+        public boolean knowsExtraInfo() {
+            return false;
+        }
+    }
+
     /** The release 1.1.0. */
-    private static class LeavesTiesUnguarded implements NodePolicy {
+    private static class LeavesTiesUnguarded extends WarnsOfExtraInfo {
         @Override
         public boolean guardsTies() {
             return false;
