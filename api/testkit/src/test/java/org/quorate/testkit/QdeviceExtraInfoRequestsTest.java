@@ -29,13 +29,17 @@ class QdeviceExtraInfoRequestsTest {
     void thereIsNoneAndNoneCanBeSet() {
         cluster.startAll();
         assertThat(cluster.runUntil(node::isQuorate, 60_000)).isTrue();
-        IpcSession session = new InProcessSessions(node.node(), node::clockNanos, Log.NONE).open(ServiceId.VOTEQUORUM, new Client());
+        IpcSession session =
+                new InProcessSessions(node.node(), node::clockNanos, Log.NONE).open(ServiceId.VOTEQUORUM, new Client());
 
         assertThat(ask(session, IpcMessageHeader.request(10, 24))).isEqualTo("id 0, 24 bytes, error 12");
         assertThat(ask(session, IpcMessageHeader.request(11, 24))).isEqualTo("id 6, 32 bytes, error 12");
         assertThat(ask(session, IpcMessageHeader.request(12, 24))).isEqualTo("id 0, 24 bytes, error 7");
 
-        assertThat(ask(session, new VotequorumMessages.DeviceRequest(VotequorumMessages.DEVICE_REGISTER, "Qdevice").encode())).endsWith("error 1");
+        assertThat(ask(
+                        session,
+                        new VotequorumMessages.DeviceRequest(VotequorumMessages.DEVICE_REGISTER, "Qdevice").encode()))
+                .endsWith("error 1");
         assertThat(ask(session, IpcMessageHeader.request(10, 24))).isEqualTo("id 0, 24 bytes, error 19");
     }
 
@@ -43,7 +47,8 @@ class QdeviceExtraInfoRequestsTest {
         node.input(_ -> session.onRequest(IpcMessageHeader.id(request, 0), request, 0, request.length));
         assertThat(cluster.runUntil(() -> !replies.isEmpty(), 60_000)).isTrue();
         byte[] reply = replies.removeFirst();
-        return "id %d, %d bytes, error %d".formatted(IpcMessageHeader.id(reply, 0), reply.length, IpcMessageHeader.error(reply, 0));
+        return "id %d, %d bytes, error %d"
+                .formatted(IpcMessageHeader.id(reply, 0), reply.length, IpcMessageHeader.error(reply, 0));
     }
 
     private final class Client implements ClientConnection {

@@ -11,7 +11,8 @@ import java.util.stream.IntStream;
 /** Orders versions as dpkg does (Debian Policy, section 5.6.12). It accepts any text, because versions also come from other nodes. */
 final class DebianVersion {
     private static final Pattern TEXT_AND_NUMBER = Pattern.compile("(\\D*)(\\d*)");
-    private static final Comparator<MatchResult> BY_TEXT_THEN_NUMBER = Comparator.comparing((MatchResult match) -> ranks(match.group(1)), Arrays::compare)
+    private static final Comparator<MatchResult> BY_TEXT_THEN_NUMBER = Comparator.comparing(
+                    (MatchResult match) -> ranks(match.group(1)), Arrays::compare)
             .thenComparing(match -> new BigInteger('0' + match.group(2)));
 
     private DebianVersion() {}
@@ -26,7 +27,9 @@ final class DebianVersion {
         String rest = version.substring(colon + 1);
         int hyphen = rest.contains("-") ? rest.lastIndexOf('-') : rest.length();
         return new String[] {
-            version.substring(0, Math.max(colon, 0)), rest.substring(0, hyphen), rest.substring(Math.min(hyphen + 1, rest.length()))
+            version.substring(0, Math.max(colon, 0)),
+            rest.substring(0, hyphen),
+            rest.substring(Math.min(hyphen + 1, rest.length()))
         };
     }
 
@@ -36,7 +39,8 @@ final class DebianVersion {
         int order = 0;
         // The last match is the empty one at the end, which also stands for all that the shorter part lacks.
         for (int i = 0; order == 0 && i < Math.max(left.size(), right.size()); i++) {
-            order = BY_TEXT_THEN_NUMBER.compare(left.get(Math.min(i, left.size() - 1)), right.get(Math.min(i, right.size() - 1)));
+            order = BY_TEXT_THEN_NUMBER.compare(
+                    left.get(Math.min(i, left.size() - 1)), right.get(Math.min(i, right.size() - 1)));
         }
         return order;
     }

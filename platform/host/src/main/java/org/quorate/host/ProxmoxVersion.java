@@ -56,7 +56,9 @@ public final class ProxmoxVersion {
                 } else if (line.startsWith("Status: ") && line.matches(".* (not-installed|config-files)")) {
                     name = "";
                 } else if (line.startsWith("Version: ")
-                        && FollowedPackage.ALL.stream().map(FollowedPackage::name).anyMatch(name::equals)) {
+                        && FollowedPackage.ALL.stream()
+                                .map(FollowedPackage::name)
+                                .anyMatch(name::equals)) {
                     versions.put(name, line.substring("Version: ".length()));
                 }
             }

@@ -56,7 +56,9 @@ class ManualTest {
 
     @Test
     void theReadmeNamesTheVersionsThatTheReleaseFollows() throws IOException {
-        List<String> rows = Files.readAllLines(RepositoryFiles.ROOT.resolve("platform/host/src/main/resources/org/quorate/host/followed-versions")).stream()
+        List<String> rows = Files.readAllLines(RepositoryFiles.ROOT.resolve(
+                        "platform/host/src/main/resources/org/quorate/host/followed-versions"))
+                .stream()
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> line.replaceFirst("(\\S+) +(\\S+).*", "| `$1` | $2 |"))
                 .toList();

@@ -17,9 +17,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs the real dpkg and apt below a temporary root, with the scripts and relations that notice a newer Proxmox VE. */
 class NewerProxmoxScriptsTest {
     private static final Path PACKAGING = Path.of("../../packaging").toAbsolutePath();
-    private static final Path TABLE = Path.of("../../platform/host/src/main/resources/org/quorate/host/followed-versions").toAbsolutePath();
+    private static final Path TABLE = Path.of(
+                    "../../platform/host/src/main/resources/org/quorate/host/followed-versions")
+            .toAbsolutePath();
     private static final String BIN = "usr/lib/quorate/bin/";
-    private static final String DPKG = "dpkg --force-not-root --force-bad-path --force-script-chrootless --root=$PWD --log=log ";
+    private static final String DPKG =
+            "dpkg --force-not-root --force-bad-path --force-script-chrootless --root=$PWD --log=log ";
     private static final Map<String, String> PROGRAMS = Map.of(
             "pve-cluster", "usr/bin/pmxcfs", "pve-ha-manager", "usr/sbin/pve-ha-lrm", "corosync", "usr/sbin/corosync");
 
@@ -44,7 +47,10 @@ class NewerProxmoxScriptsTest {
     }
 
     private void copyScript(String name, String directory) throws IOException {
-        write(directory + name, Files.readString(PACKAGING.resolve("proxmox/" + name)).replaceAll("(?<!\\w)/(etc|run|sys|usr|var)/", root + "$0"));
+        write(
+                directory + name,
+                Files.readString(PACKAGING.resolve("proxmox/" + name))
+                        .replaceAll("(?<!\\w)/(etc|run|sys|usr|var)/", root + "$0"));
     }
 
     private String run(int status, String line) throws Exception {
@@ -60,11 +66,14 @@ class NewerProxmoxScriptsTest {
     }
 
     private static String control(String name, String version) {
-        return "Package: %s\nVersion: %s\nArchitecture: all\nMaintainer: Nobody\nDescription: stand-in\n".formatted(name, version);
+        return "Package: %s\nVersion: %s\nArchitecture: all\nMaintainer: Nobody\nDescription: stand-in\n"
+                .formatted(name, version);
     }
 
     private String build(String name, String version) throws Exception {
-        write(name + "/DEBIAN/control", control(name, version) + (PROGRAMS.containsKey(name) ? "" : "Depends: pve-cluster, corosync\n"));
+        write(
+                name + "/DEBIAN/control",
+                control(name, version) + (PROGRAMS.containsKey(name) ? "" : "Depends: pve-cluster, corosync\n"));
         if (PROGRAMS.containsKey(name)) {
             write(name + '/' + PROGRAMS.get(name), version);
         }
@@ -77,15 +86,23 @@ class NewerProxmoxScriptsTest {
     }
 
     private void installProxmoxVe92WithQuorate() throws Exception {
-        run(0, DPKG + "-i " + build("pve-cluster", "9.1.6") + build("pve-ha-manager", "5.2.0") + build("corosync", "3.1.10-pve3"));
-        assertThat(install("quorate-proxmox", "1")).contains("proving-node configure").doesNotContain("quorate: ");
+        run(
+                0,
+                DPKG + "-i " + build("pve-cluster", "9.1.6") + build("pve-ha-manager", "5.2.0")
+                        + build("corosync", "3.1.10-pve3"));
+        assertThat(install("quorate-proxmox", "1"))
+                .contains("proving-node configure")
+                .doesNotContain("quorate: ");
     }
 
     @ParameterizedTest
     @CsvSource({"pve-cluster, 9.1.17, 9.1.18", "pve-ha-manager, 5.2.8, 5.2.10", "corosync, 3.2.0-pve1, 3.2.0-pve2"})
-    void theUpgradeOfOnePackageReportsANewerVersionAndDoesNothingElse(String name, String followed, String newer) throws Exception {
+    void theUpgradeOfOnePackageReportsANewerVersionAndDoesNothingElse(String name, String followed, String newer)
+            throws Exception {
         installProxmoxVe92WithQuorate();
-        assertThat(install(name, followed)).contains("triggers for quorate-proxmox").doesNotContain("quorate: ");
+        assertThat(install(name, followed))
+                .contains("triggers for quorate-proxmox")
+                .doesNotContain("quorate: ");
         assertThat(install(name, newer))
                 .containsOnlyOnce("is newer than")
                 .contains("quorate: " + name + ' ' + newer + " is newer than " + followed, "'quorate doctor'")
@@ -107,7 +124,8 @@ class NewerProxmoxScriptsTest {
         run(0, "quorate-proxmox/DEBIAN/postinst triggered /usr/bin/pmxcfs >/dev/full");
         Files.delete(root.resolve(BIN + "newer-packages"));
         install("pve-cluster", "9.1.19");
-        assertThat(run(0, "dpkg-query --show --showformat '${db:Status-Status}' quorate-proxmox")).isEqualTo("installed");
+        assertThat(run(0, "dpkg-query --show --showformat '${db:Status-Status}' quorate-proxmox"))
+                .isEqualTo("installed");
     }
 
     @Test
@@ -125,7 +143,9 @@ class NewerProxmoxScriptsTest {
         installProxmoxVe92WithQuorate();
         assertThat(run(1, "proxmox-ha enable")).contains("is missing or masked");
         install("pve-ha-manager", "5.2.9");
-        assertThat(run(1, "proxmox-ha enable")).contains("pve-ha-manager 5.2.9 is newer", "--allow-newer").doesNotContain("masked");
+        assertThat(run(1, "proxmox-ha enable"))
+                .contains("pve-ha-manager 5.2.9 is newer", "--allow-newer")
+                .doesNotContain("masked");
         assertThat(run(1, "proxmox-ha enable --allow-newer")).contains("is missing or masked");
         assertThat(run(0, "proxmox-ha disable; proxmox-ha status")).isEqualTo("proxmox\n");
         for (String wrong : new String[] {"", "enable --force", "disable --allow-newer"}) {
@@ -148,13 +168,20 @@ class NewerProxmoxScriptsTest {
         "13.8, 1:4.0.0-pve1, 100",
         "14, 3.2.2-pve1, 100"
     })
-    void aptRefusesThePlainPackageOnlyBesideProxmoxsCorosync(String debian, String library, int status) throws Exception {
+    void aptRefusesThePlainPackageOnlyBesideProxmoxsCorosync(String debian, String library, int status)
+            throws Exception {
         requireProgram("apt-get");
         String installed = "Status: install ok installed\n\n";
-        write("var/lib/dpkg/status", control("base-files", debian) + installed + control("libcorosync-common4", library) + installed);
-        write("quorate/DEBIAN/control", control("quorate", "1") + "Depends: " + run(0, PACKAGING.resolve("debian/not-proxmox") + " " + TABLE));
+        write(
+                "var/lib/dpkg/status",
+                control("base-files", debian) + installed + control("libcorosync-common4", library) + installed);
+        write(
+                "quorate/DEBIAN/control",
+                control("quorate", "1") + "Depends: " + run(0, PACKAGING.resolve("debian/not-proxmox") + " " + TABLE));
         write("apt.conf", "Dir \"%1$s\";\nDir::State::status \"%1$s/var/lib/dpkg/status\";\n".formatted(root));
-        run(0, "mkdir -p etc/apt/apt.conf.d var/lib/apt/lists var/cache/apt/archives; chmod 755 quorate/DEBIAN; dpkg-deb -Znone --build quorate");
+        run(
+                0,
+                "mkdir -p etc/apt/apt.conf.d var/lib/apt/lists var/cache/apt/archives; chmod 755 quorate/DEBIAN; dpkg-deb -Znone --build quorate");
         assertThat(run(status, "APT_CONFIG=apt.conf apt-get --simulate install ./quorate.deb"))
                 .contains(status == 0 ? "Inst quorate" : "quorate-would-break-proxmox-ve--install-quorate-proxmox");
     }

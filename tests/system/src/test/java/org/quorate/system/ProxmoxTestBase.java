@@ -169,8 +169,9 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
     @Order(5)
     void upgradesOfTheirsAndOursKeepQuorate() {
         String losses = two.output(LOSSES);
-        one.output(standIns + "build_pve_cluster " + proxmox().charAt(0) + ".1.9; dpkg -i /root/stand-ins/pve-cluster.deb;"
-                + "dpkg --force-confold -i /var/cache/apt/archives/corosync_*.deb");
+        one.output(
+                standIns + "build_pve_cluster " + proxmox().charAt(0) + ".1.9; dpkg -i /root/stand-ins/pve-cluster.deb;"
+                        + "dpkg --force-confold -i /var/cache/apt/archives/corosync_*.deb");
         assertOneCluster(one, two, three);
         one.output(RUNS_QUORATE);
         String before = one.output(DAEMONS);

@@ -30,19 +30,24 @@ class ProxmoxVe9Test extends ProxmoxTestBase {
     void theFollowedVersionsAreSilentAndANewerOneIsReported() throws IOException {
         String standIns = withStandIns();
         String losses = two.output(LOSSES);
-        assertThat(three.output(standIns + "build_proxmox_above_corosync 9.3; build_corosync 3.2.0-pve1; " + UPGRADE + "/root/stand-ins/*.deb"))
+        assertThat(three.output(standIns + "build_proxmox_above_corosync 9.3; build_corosync 3.2.0-pve1; " + UPGRADE
+                        + "/root/stand-ins/*.deb"))
                 .contains("Processing triggers for quorate-proxmox")
                 .doesNotContain("is newer than");
         assertOneCluster(one, two, three);
         three.output(RUNS_QUORATE);
         assertThat(two.output(LOSSES)).isEqualTo(losses);
-        assertThat(three.run("quorate doctor --cluster").stdout()).contains("of 3 nodes").doesNotContain(NEWER);
+        assertThat(three.run("quorate doctor --cluster").stdout())
+                .contains("of 3 nodes")
+                .doesNotContain(NEWER);
 
         String upgradeHa = standIns + "build_pve_ha_manager %s; " + UPGRADE + "/root/stand-ins/pve-ha-manager.deb";
-        assertThat(three.output(upgradeHa.formatted("5.2.9"))).contains("quorate: pve-ha-manager 5.2.9 is newer than 5.2.8");
+        assertThat(three.output(upgradeHa.formatted("5.2.9")))
+                .contains("quorate: pve-ha-manager 5.2.9 is newer than 5.2.8");
         one.await("quorate doctor --cluster | grep 'pve-ha-manager 5.2.9 is newer'");
         one.await("quorate doctor --acknowledge " + NEWER + " | grep 'Acknowledged: pve-ha-manager 5.2.9'");
-        one.await("quorate doctor --acknowledged >/root/list && grep 5.2.9 /root/list && ! grep 'not in effect' /root/list");
+        one.await(
+                "quorate doctor --acknowledged >/root/list && grep 5.2.9 /root/list && ! grep 'not in effect' /root/list");
         three.output(upgradeHa.formatted("5.2.10"));
         one.await("quorate doctor --acknowledged | grep 'not in effect'");
         one.await("quorate doctor --cluster | grep 'pve-ha-manager 5.2.10 is newer'");

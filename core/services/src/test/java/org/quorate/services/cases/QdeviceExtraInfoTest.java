@@ -27,7 +27,11 @@ class QdeviceExtraInfoTest {
     }
 
     private static ByteBuffer message(int function, int size) {
-        return ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN).putInt(0, 5 << 16 | function).putInt(8, size).putInt(16, 2);
+        return ByteBuffer.allocate(size)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(0, 5 << 16 | function)
+                .putInt(8, size)
+                .putInt(16, 2);
     }
 
     /** Returns the lines other than debug lines that the first node logs for the message, which must not change its votes. */
@@ -36,9 +40,14 @@ class QdeviceExtraInfoTest {
         int lines = cluster.node(1).logLines().size();
         assertThat(cluster.node(2).send(TotemGroup.SERVICES, message.array())).isTrue();
         cluster.settle();
-        assertThat(cluster.node(1).services().votequorum().getInfo(2)).isNotNull().isEqualTo(before);
+        assertThat(cluster.node(1).services().votequorum().getInfo(2))
+                .isNotNull()
+                .isEqualTo(before);
         assertThat(cluster.node(1).services().votequorum().isQuorate()).isTrue();
-        return cluster.node(1).logLines().stream().skip(lines).filter(line -> !line.startsWith("debug")).toList();
+        return cluster.node(1).logLines().stream()
+                .skip(lines)
+                .filter(line -> !line.startsWith("debug"))
+                .toList();
     }
 
     @ParameterizedTest
@@ -49,11 +58,15 @@ class QdeviceExtraInfoTest {
 
     @Test
     void itsNodeFlagIsNotTakenForTheDevicesVote() {
-        assertThat(deliver(message(0, 32).putInt(20, 1).putInt(24, 3).putInt(28, 256 | 1))).isEmpty();
+        assertThat(deliver(message(0, 32).putInt(20, 1).putInt(24, 3).putInt(28, 256 | 1)))
+                .isEmpty();
     }
 
     @Test
     void aLaterMessageIsStillReported() {
-        assertThat(deliver(message(5, 24))).singleElement().asString().contains("warning", "discarded unknown message 5 for service 5");
+        assertThat(deliver(message(5, 24)))
+                .singleElement()
+                .asString()
+                .contains("warning", "discarded unknown message 5 for service 5");
     }
 }

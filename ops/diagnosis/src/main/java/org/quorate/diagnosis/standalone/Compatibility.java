@@ -84,7 +84,11 @@ final class Compatibility {
         for (FollowedPackage followed : FollowedPackage.ALL) {
             String installed = facts.versionOf(followed.name());
             if (followed.isOlderThan(installed)) {
-                add(unknown, id, followed.name() + ' ' + installed + " is newer than " + followed.version() + ", which this release of Quorate follows");
+                add(
+                        unknown,
+                        id,
+                        followed.name() + ' ' + installed + " is newer than " + followed.version()
+                                + ", which this release of Quorate follows");
             }
         }
     }

@@ -40,7 +40,8 @@ class CompatibilityTest {
 
     @Test
     void eachNewerPackageIsNamed() {
-        FakeClusterFacts cluster = new FakeClusterFacts(2).set(2, "/packages", Map.of("pve-ha-manager", "5.2.9", "corosync", "3.2.1-pve1"));
+        FakeClusterFacts cluster = new FakeClusterFacts(2)
+                .set(2, "/packages", Map.of("pve-ha-manager", "5.2.9", "corosync", "3.2.1-pve1"));
         assertThat(of(cluster, DEBIAN).text())
                 .startsWith("It is unknown")
                 .contains("pve-ha-manager 5.2.9 is newer than 5.2.8", "corosync 3.2.1-pve1 is newer than 3.2.0-pve1");

@@ -34,14 +34,22 @@ public final class UntestedProxmoxCheck extends HealthCheck {
                 boolean hasQuorate = node.facts().unit(SystemdUnitFacts.API).isPresent()
                         || node.facts().programs().stream().anyMatch(ProcessFacts::isQuorate);
                 if (hasQuorate && followed.isOlderThan(installed)) {
-                    nodesByVersion.computeIfAbsent(installed, _ -> new ArrayList<>()).add(node.name());
+                    nodesByVersion
+                            .computeIfAbsent(installed, _ -> new ArrayList<>())
+                            .add(node.name());
                 }
             }
-            // Only the advice names the nodes, so that an acknowledgement lasts while an upgrade reaches the other nodes.
-            nodesByVersion.forEach((version, nodes) -> exam.report(Severity.WARNING, 0, followed.name() + ' ' + version + " is newer than this release of Quorate")
+            // Only the advice names the nodes, so that an acknowledgement lasts while an upgrade reaches the other
+            // nodes.
+            nodesByVersion.forEach((version, nodes) -> exam.report(
+                            Severity.WARNING,
+                            0,
+                            followed.name() + ' ' + version + " is newer than this release of Quorate")
                     .because("this release follows " + followed.name() + " up to " + followed.version())
-                    .suggestFix("It is installed on " + TextFormatting.all(nodes) + ". Upgrade Quorate if a newer release exists. Until then, watch "
-                            + followed.watch() + ". If all works, accept this version with 'quorate doctor --acknowledge " + code() + "'."));
+                    .suggestFix("It is installed on " + TextFormatting.all(nodes)
+                            + ". Upgrade Quorate if a newer release exists. Until then, watch " + followed.watch()
+                            + ". If all works, accept this version with 'quorate doctor --acknowledge " + code()
+                            + "'."));
         }
     }
 }

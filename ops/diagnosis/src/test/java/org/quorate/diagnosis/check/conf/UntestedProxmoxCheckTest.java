@@ -17,7 +17,10 @@ class UntestedProxmoxCheckTest {
 
     private void install(long node, String pveCluster, String haManager, String corosync) {
         cluster.set(node, "/pve_cluster", pveCluster)
-                .set(node, "/packages", Map.of("pve-cluster", pveCluster, "pve-ha-manager", haManager, "corosync", corosync));
+                .set(
+                        node,
+                        "/packages",
+                        Map.of("pve-cluster", pveCluster, "pve-ha-manager", haManager, "corosync", corosync));
     }
 
     private List<String> headlines() {
@@ -33,7 +36,8 @@ class UntestedProxmoxCheckTest {
         "9.1.17, 5.2.8, 3.2.0-pve2, corosync 3.2.0-pve2, membership",
         "9.1.17, 5.2.8, 1:3.0.0-pve1, corosync 1:3.0.0-pve1, membership"
     })
-    void aNewerPackageIsNamedWithWhatToWatch(String pveCluster, String haManager, String corosync, String newer, String watch) {
+    void aNewerPackageIsNamedWithWhatToWatch(
+            String pveCluster, String haManager, String corosync, String newer, String watch) {
         install(2, pveCluster, haManager, corosync);
         Finding finding = cluster.first(new UntestedProxmoxCheck(), Severity.WARNING);
         assertThat(headlines()).containsExactly(newer + " is newer than this release of Quorate");
@@ -41,7 +45,13 @@ class UntestedProxmoxCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', '', ''", "8.1.3, 4.0.7, 3.1.9-pve1", "9.1.6, 5.2.0, 3.1.10-pve3", "9.1.17, 5.2.8, 3.2.0-pve1", "'', '', 3.2.0-2"})
+    @CsvSource({
+        "'', '', ''",
+        "8.1.3, 4.0.7, 3.1.9-pve1",
+        "9.1.6, 5.2.0, 3.1.10-pve3",
+        "9.1.17, 5.2.8, 3.2.0-pve1",
+        "'', '', 3.2.0-2"
+    })
     void followedVersionsAreSilent(String pveCluster, String haManager, String corosync) {
         install(2, pveCluster, haManager, corosync);
         assertThat(headlines()).isEmpty();
