@@ -3,6 +3,7 @@ package org.quorate.pmxcfs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -10,6 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
@@ -26,6 +28,7 @@ import org.quorate.clusterfs.node.Writing;
 import org.quorate.clusterfs.replication.ClockReading;
 import org.quorate.clusterfs.replication.ReplicationSettings;
 import org.quorate.clusterfs.status.NodeStatus;
+import org.quorate.clusterfs.tree.ClusterId;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Stamp;
@@ -67,6 +70,9 @@ final class PmxcfsServices implements AutoCloseable {
 
     /** An exchange uses the disk only if it would otherwise need clearly more memory than a full tree. */
     private static final long SPOOL_ABOVE_BYTES = Usage.BYTES + (8 << 20);
+
+    /** Most processes never generate a cluster ID, and need not load the generator. */
+    private static final LongSupplier RANDOM = () -> new SecureRandom().nextLong();
 
     private final PmxcfsLogger log;
     private final PmxcfsStorage storage;
@@ -121,6 +127,9 @@ final class PmxcfsServices implements AutoCloseable {
             if (isNew && !options.local()) {
                 importConfiguration(tree, options.corosyncConf(), log);
             }
+            if (!isConfigured(tree) && ClusterId.of(tree).isEmpty()) {
+                generateClusterId(tree, log);
+            }
             running = run(options, node, pid, tree, isNew, status, storage, files.database(), heap, log);
         } catch (PmxcfsStartException | RuntimeException | Error e) {
             closeAfter(e, storage);
@@ -150,6 +159,9 @@ final class PmxcfsServices implements AutoCloseable {
         MountedFiles mounted = configuration == null
                 ? new MountedFiles(thread, node.name(), owner, log)
                 : new MountedFiles(thread, node.name(), owner, log, configuration::awaitEngine);
+        if (options.local()) {
+            mounted.allowRemovalOfClusterId();
+        }
         serveTools(options.runDirectory().resolve("control.sock"), mounted, file);
         if (options.mount() != null) {
             mount = FuseMount.at(options.mount(), mounted, log);
@@ -236,6 +248,19 @@ final class PmxcfsServices implements AutoCloseable {
         return new Stamp(0, clockReading.clock(), clockReading.elapsed());
     }
 
+    /** Gives a standalone node its ID. The file system works without one, and the next start tries again. */
+    private static void generateClusterId(Tree tree, PmxcfsLogger log) {
+        ClusterId id = ClusterId.random(RANDOM);
+        if (id.writeTo(tree, stamp())) {
+            log.log(Domain.MAIN, Level.NOTICE, "generated cluster ID " + id.text());
+        } else {
+            log.log(
+                    Domain.MAIN,
+                    Level.WARNING,
+                    "cannot generate a cluster ID: 'cluster-id' is a directory, or there is no space");
+        }
+    }
+
     private static void importConfiguration(Tree tree, Path file, PmxcfsLogger log) throws PmxcfsStartException {
         byte[] content;
         try {
@@ -307,6 +332,7 @@ final class PmxcfsServices implements AutoCloseable {
                 new StoreTickingTreeWriter(writing, upkeep, WallClock.SYSTEM),
                 WallClock.SYSTEM,
                 failure::set);
+        writing.generateClusterIdBy(RANDOM);
         writing.witnessedBy(new QdeviceWitnessLink(
                 StandardPaths.QDEVICE_SOCKET,
                 thread::takeTurnOrWait,

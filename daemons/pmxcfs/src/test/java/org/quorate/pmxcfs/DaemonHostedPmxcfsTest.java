@@ -12,12 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.pmxcfs.control.FileSystemClient;
+import org.quorate.pmxcfs.control.Listing;
 import org.quorate.pmxcfs.fuse.FuseMount;
 import org.quorate.posix.file.ExclusiveFileLock;
 import org.quorate.posix.process.Daemonizer;
@@ -88,6 +88,23 @@ class DaemonHostedPmxcfsTest {
 
     @Test
     void runsUntilItIsToEnd() throws Exception {
+        byte[] content = during(client -> {
+            client.put("f", "x".getBytes(UTF_8));
+            return client.read("f");
+        });
+
+        assertThat(content).asString().isEqualTo("x");
+        assertThat(log()).endsWith("[main] notice: teardown filesystem\n").doesNotContain(WITHOUT);
+        assertThat(directory.resolve("pid")).doesNotExist();
+        assertNothingIsHeld();
+    }
+
+    private interface Session<T> {
+        T run(FileSystemClient client) throws Exception;
+    }
+
+    /** Starts the file system, uses it, and stops it. */
+    private <T> T during(Session<T> session) throws Exception {
         DaemonHostedPmxcfs files = hosted("--no-mount");
         CountDownLatch end = new CountDownLatch(1);
         Thread thread = Thread.ofPlatform().start(() -> {
@@ -97,19 +114,40 @@ class DaemonHostedPmxcfsTest {
                 Thread.currentThread().interrupt();
             }
         });
-        long limit = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (!Files.exists(directory.resolve("pid")) && System.nanoTime() < limit) {
+        while (!Files.exists(directory.resolve("pid")) && thread.isAlive()) {
             Thread.sleep(20);
         }
         try (FileSystemClient client = FileSystemClient.connect(directory.resolve("run/control.sock"))) {
-            client.put("f", "x".getBytes(UTF_8));
+            return session.run(client);
+        } finally {
+            end.countDown();
+            thread.join();
         }
-        end.countDown();
-        thread.join();
+    }
 
-        assertThat(log()).endsWith("[main] notice: teardown filesystem\n").doesNotContain(WITHOUT);
-        assertThat(directory.resolve("pid")).doesNotExist();
-        assertNothingIsHeld();
+    @Test
+    void aStandaloneNodeKeepsItsIdUntilItIsRemoved() throws Exception {
+        String first = during(client -> new String(client.read("cluster-id"), UTF_8));
+        assertThat(first).matches("[a-z2-7]{20}\n");
+        assertThat(log()).contains("[main] notice: generated cluster ID " + first);
+
+        byte[] kept = during(client -> {
+            assertThat(client.list("cluster-id").getFirst().writer()).isZero();
+            byte[] content = client.read("cluster-id");
+            client.remove("cluster-id");
+            client.put("corosync.conf", new byte[1]);
+            return content;
+        });
+        assertThat(kept).asString().isEqualTo(first);
+
+        List<Listing.Line> forcedLocal = during(client -> {
+            client.remove("corosync.conf");
+            return client.list("");
+        });
+        assertThat(forcedLocal).isEmpty();
+
+        byte[] second = during(client -> client.read("cluster-id"));
+        assertThat(second).asString().matches("[a-z2-7]{20}\n").isNotEqualTo(first);
     }
 
     @Test

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.cli.command.ExitCode;
 import org.quorate.pmxcfs.backup.BackupRestorer;
 
@@ -138,6 +140,62 @@ final class FsBackupTest {
                 .isEqualTo(ExitCode.ERROR);
         assertThat(console.err()).contains("is empty: nothing was ever stored in it");
         assertThat(names(backups)).containsExactly("empty.db");
+    }
+
+    /** An empty ID stands for a backup of an earlier release. The IDs are 20 times their letter. */
+    @ParameterizedTest
+    @CsvSource({
+        // A rollback of a running cluster keeps its ID.
+        "b, true, true, true, c",
+        "'', true, true, true, c",
+        // So does a restore on each node, or on a standalone one, if the backup has no ID.
+        "'', true, true, false, c",
+        "'', false, false, false, c",
+        // A new installation gets the ID of the lost cluster or node.
+        "b, true, false, false, b",
+        "b, true, false, true, b",
+        "b, true, true, false, b",
+        "b, false, false, false, b"
+    })
+    void aRestoreLeavesTheIdThatOthersKnow(
+            String ofBackup, boolean wasInCluster, boolean isInCluster, boolean isRollback, String expected)
+            throws Exception {
+        String backup = backups.resolve("b.db").toString();
+        try (InProcessPmxcfs _ =
+                ofBackup.isEmpty() ? InProcessPmxcfs.in(state) : InProcessPmxcfs.withId(state, ofBackup.repeat(20))) {
+            put(wasInCluster ? "corosync.conf" : "a", "totem {\n}\n");
+            assertThat(fs("backup", backup)).as(console.err()).isZero();
+        }
+        state = Files.createDirectory(directory.resolve("current"));
+        try (InProcessPmxcfs _ = InProcessPmxcfs.withId(state, "c".repeat(20))) {
+            put(isInCluster ? "corosync.conf" : "a", "totem {\n}\n");
+        }
+        List<String> words = new ArrayList<>(isRollback ? List.of("--newer-than", "99", backup) : List.of(backup));
+        words.addFirst("--dry-run");
+        assertThat(offline("restore", words.toArray(String[]::new)))
+                .as(console.err())
+                .isZero();
+        assertThat(console.out().contains("cluster-id")).isEqualTo(!expected.equals("c"));
+        words.removeFirst();
+        assertThat(offline("restore", words.toArray(String[]::new)))
+                .as(console.err())
+                .isZero();
+        assertThat(offline("cat", "cluster-id")).isZero();
+        assertThat(console.out()).isEqualTo(expected.repeat(20) + "\n");
+    }
+
+    @Test
+    void anImportSkipsAnotherId() throws Exception {
+        Path files = Files.createDirectory(directory.resolve("export"));
+        Files.writeString(files.resolve("cluster-id"), "b".repeat(20));
+        Files.writeString(files.resolve("user.cfg"), "x");
+        try (InProcessPmxcfs _ = InProcessPmxcfs.withId(state, "c".repeat(20))) {
+            assertThat(fs("import", files.toString())).as(console.err()).isZero();
+            assertThat(console.err()).startsWith("skipped cluster-id: ");
+            assertThat(fs("cat", "user.cfg")).isZero();
+            assertThat(fs("cat", "cluster-id")).isZero();
+            assertThat(console.out()).isEqualTo("c".repeat(20) + "\n");
+        }
     }
 
     @Test

@@ -13,6 +13,7 @@ import org.quorate.clusterfs.node.Writing;
 import org.quorate.clusterfs.replication.ReplicationProgress;
 import org.quorate.clusterfs.replication.SyncMode;
 import org.quorate.clusterfs.status.NodeStatus;
+import org.quorate.clusterfs.tree.ClusterId;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
@@ -58,6 +59,14 @@ final class InProcessPmxcfs implements AutoCloseable {
     static InProcessPmxcfs in(Path directory, WallClock clock) throws Exception {
         return new InProcessPmxcfs(
                 directory, clock, tree -> new LocalModeTreeWriter(tree, done -> done.accept(true), clock));
+    }
+
+    /** Starts a node that has, or is given, this cluster ID. */
+    static InProcessPmxcfs withId(Path directory, String id) throws Exception {
+        return new InProcessPmxcfs(directory, WallClock.SYSTEM, tree -> {
+            assertThat(new ClusterId(id).writeTo(tree, new Stamp(0, 1, 0))).isTrue();
+            return new LocalModeTreeWriter(tree, done -> done.accept(true), WallClock.SYSTEM);
+        });
     }
 
     static InProcessPmxcfs withoutQuorum(Path directory) throws Exception {

@@ -78,7 +78,7 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
         // Proxmox's pvecm writes this file only later.
         one.output("mv /etc/pve/local/ssh_known_hosts /root && sshd -T | grep -x 'permitrootlogin without-password'");
         one.await("test -e /etc/pve/priv/proving-nodes/pvhp1");
-        one.await("! find /etc/pve ! -name '.*' ! -perm -u+w | grep .");
+        one.await("! find /etc/pve ! -name '.*' ! -name cluster-id ! -perm -u+w | grep .");
         String compared =
                 "pvecm (status|nodes|addnode|delnode|qdevice remove).*|pvecm create \\w+|cmp .*|find .*|openssl x509 .*|cat .*(corosync.conf|known_hosts|cron)";
         create.stream()

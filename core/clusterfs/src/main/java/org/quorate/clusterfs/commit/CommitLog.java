@@ -8,6 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.BrokenInvariantException;
 import org.quorate.clusterfs.journal.TreeVersion;
+import org.quorate.clusterfs.tree.ClusterId;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
 
@@ -92,7 +93,19 @@ public final class CommitLog {
         pendingBytes += proposedChange.message().body().length;
     }
 
+    /**
+     * Returns the state by which this tree is compared with others. A and B have lost their databases, and generate a cluster ID before C
+     * returns. By their lineage, that write of a majority would supersede all files of C. So a tree with no other write has none.
+     */
     public CommitLogState state() {
+        boolean hasOnlyId = ClusterId.isOnlyChangeOf(tree)
+                && (tree.find(ClusterId.PATH) != null || !pending.isEmpty())
+                && pending.stream()
+                        .allMatch(each -> each.proposal().operation(tree).path().equals(ClusterId.PATH));
+        return hasOnlyId ? stored().withLineage(TreeLineage.UNKNOWN) : stored();
+    }
+
+    private CommitLogState stored() {
         List<ProposedChange> proposals = pending.stream().map(Pending::proposal).toList();
         return new CommitLogState(term, applied, hash, confirmed, proposals, treeVersion(), fork, lineage);
     }
@@ -196,7 +209,7 @@ public final class CommitLog {
         confirmed = Math.max(confirmed, ++applied);
         write(CommitLogRecords.applied(treeVersion()));
         if (lineage.isLastCarried(term, applied)) {
-            adopt(state().withLineage(lineage.carriedUpTo(tree.root().version())));
+            adopt(stored().withLineage(lineage.carriedUpTo(tree.root().version())));
         }
     }
 
@@ -222,7 +235,7 @@ public final class CommitLog {
 
     public void setFork(@Nullable TreeFork next) throws StoreException {
         if (!Objects.equals(fork, next)) {
-            adopt(state().withFork(next));
+            adopt(stored().withFork(next));
         }
     }
 
@@ -249,7 +262,7 @@ public final class CommitLog {
      * @param localSeconds this node's monotonic clock
      */
     public void enterLocalMode(long id, long localSeconds) throws StoreException {
-        setFork(state().forkUnder(WriteAuthority.FORCED, id));
+        setFork(stored().forkUnder(WriteAuthority.FORCED, id));
         while (!pending.isEmpty()) {
             ProposedChange first = changeAt(applied + 1);
             var _ = tree.apply(first.operation(tree), first.stamp(localSeconds));
@@ -269,7 +282,7 @@ public final class CommitLog {
     /** Rewrites the file if it has not been written yet, or if writing has failed. */
     public void ensureStored() throws StoreException {
         if (!isFileCurrent) {
-            storage.replace(CommitLogRecords.state(promised, state(), lastTerm));
+            storage.replace(CommitLogRecords.state(promised, stored(), lastTerm));
             isFileCurrent = true;
             appendedBytes = 0;
         }
@@ -284,7 +297,7 @@ public final class CommitLog {
         }
         if (appendedBytes >= COMPACT_AFTER_BYTES + pendingBytes) {
             isFileCurrent = false;
-            storage.compact(CommitLogRecords.state(promised, state(), lastTerm));
+            storage.compact(CommitLogRecords.state(promised, stored(), lastTerm));
             isFileCurrent = true;
             appendedBytes = 0;
         }

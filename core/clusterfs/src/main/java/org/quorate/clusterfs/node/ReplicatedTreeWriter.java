@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
@@ -67,6 +68,7 @@ public final class ReplicatedTreeWriter implements Writing {
     private @Nullable CpgProcessId self;
     private @Nullable CommittingMember committing;
     private @Nullable WitnessLink witness;
+    private @Nullable ClusterIdGenerator idGenerator;
     private boolean quorate;
     private RingTimeouts ringTimeouts = RingTimeouts.UNKNOWN;
     private QdeviceTimeouts deviceTimeouts = QdeviceTimeouts.DEFAULT;
@@ -334,6 +336,25 @@ public final class ReplicatedTreeWriter implements Writing {
         appends.setTime(clock.get().elapsed());
         appends.tick(answerWithin);
         noteChange();
+        checkClusterId();
+    }
+
+    /** Makes this node generate the cluster's ID whenever that is its task. */
+    public void generateClusterIdBy(LongSupplier random) {
+        idGenerator = new ClusterIdGenerator(tree, random, operation -> submit(operation, _ -> {}), log);
+    }
+
+    private void checkClusterId() {
+        if (idGenerator != null && committing != null && mode(PmxcfsGroup.DCDB) == SyncMode.SYNCED) {
+            List<CpgProcessId> members = members(PmxcfsGroup.DCDB);
+            if (members.getFirst().equals(self)) {
+                idGenerator.check(
+                        gate.current(),
+                        members,
+                        committing.isSettled(),
+                        clock.get().elapsed());
+            }
+        }
     }
 
     private void noteChange() {
@@ -529,7 +550,10 @@ public final class ReplicatedTreeWriter implements Writing {
     public void delivered(PmxcfsGroup group, List<DeliveredMessage> batch) {
         GroupReplicator groupReplicator = replications.get(group);
         if (groupReplicator != null) {
-            event(group, () -> groupReplicator.deliver(batch, clock.get()));
+            event(group, () -> {
+                groupReplicator.deliver(batch, clock.get());
+                checkClusterId();
+            });
         }
     }
 

@@ -23,11 +23,12 @@ public final class FileModeRules {
 
     /** Returns the permission bits of an entry. */
     public static int mode(TreePath path, EntryType type, boolean quorate) {
+        boolean isWritable = quorate && !path.equals(ClusterId.PATH);
         return switch (type) {
-            case DIRECTORY -> masked(path, quorate ? 0777 : READABLE, 0755);
+            case DIRECTORY -> masked(path, isWritable ? 0777 : READABLE, 0755);
             case FILE -> {
                 int script = OPENVZ_SCRIPT.matcher(path.base().raw()).matches() ? 0100 : 0;
-                yield masked(path, (quorate ? 0666 : 0444) | script, 0750);
+                yield masked(path, (isWritable ? 0666 : 0444) | script, 0750);
             }
         };
     }

@@ -157,12 +157,20 @@ public final class TreeIndex {
     }
 
     /**
-     * Returns whether the two trees cannot belong to one cluster: both have entries besides the root and
-     * {@code corosync.conf}, and they have none in common. An entry's digest covers its time, writer and content, so
+     * Returns whether the two trees cannot belong to one cluster: both have more than a new node
+     * gets by itself, and they have none in common. An entry's digest covers its time, writer and content, so
      * trees with a common origin share every entry that has not changed since.
      */
     public boolean isForeignTo(TreeIndex other) {
-        return hasOwnEntries() && other.hasOwnEntries() && differingFrom(other).size() == size();
+        return !mayBeNew() && !other.mayBeNew() && differingFrom(other).size() == size();
+    }
+
+    /** An index has no names, so a tree with one more entry is taken for a new one with a cluster ID if its numbers are those of such a tree. */
+    private boolean mayBeNew() {
+        return !hasOwnEntries()
+                || (size() == NOTHING_OF_ITS_OWN + 1
+                        && version() == ClusterId.FIRST_VERSION
+                        && lastInode() == version() - 1);
     }
 
     private Map<Long, Checksum> digests() {

@@ -350,6 +350,15 @@ final class SteppedFakeGroup {
         return joined(new Member(node));
     }
 
+    /** Replaces a member by a process with a new database, which is in no group yet. */
+    Member replace(Member lost) throws StoreException {
+        Member fresh = new Member(lost.id.nodeId());
+        assertThat(fresh.tree.importCorosyncConf(new byte[1], new Stamp(0, STARTED, 0)))
+                .isEqualTo(Result.written(1));
+        nodes.set(nodes.indexOf(lost), fresh);
+        return fresh;
+    }
+
     PmxcfsMember joinOriginal(int node) throws StoreException {
         return joined(new PmxcfsMember(node));
     }

@@ -9,7 +9,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.tree.ClusterId;
 import org.quorate.clusterfs.tree.Entry;
+import org.quorate.pmxcfs.control.Listing;
 import org.quorate.pmxcfs.control.RefusedException;
 import org.quorate.pmxcfs.control.TreeReport;
 import org.quorate.pmxcfs.control.TreeSnapshot;
@@ -37,38 +39,78 @@ public record BackupRestorer(Path database, @Nullable Long newerThan) {
      * @throws RefusedException if the backup is damaged; the message gives the reason and the fix
      */
     public List<String> dryRun(Path backup, LiveTreeConnector connector) throws IOException, RefusedException {
-        try (TreeView then = DatabaseTreeView.readBackup(backup)) {
+        try (DatabaseTreeView backedUp = DatabaseTreeView.readBackup(backup)) {
             PmxcfsStateDirectory state = PmxcfsStateDirectory.of(database);
             try (ExclusiveFileLock lock = state.lock()) {
                 if (lock != null) {
-                    return compared(state, then);
+                    return compared(state, backedUp);
                 }
             }
             try (TreeView now = connector.connect()) {
                 if (now == null) {
                     throw state.isInUse();
                 }
-                List<String> lines = new ArrayList<>(TreeDifferences.between(now, then));
-                lines.add(summary(now.report(), then.report()));
+                List<String> lines = compared(now, backedUp);
                 lines.add("pmxcfs is using " + database + ": stop it before the restore.");
                 return lines;
             }
         }
     }
 
-    private static List<String> compared(PmxcfsStateDirectory state, TreeView then)
+    private List<String> compared(PmxcfsStateDirectory state, DatabaseTreeView then)
             throws IOException, RefusedException {
         if (!state.hasDatabase()) {
             return List.of(summary(null, then.report()));
         }
         try (TreeView now = DatabaseTreeView.read(state.database())) {
-            List<String> lines = new ArrayList<>(TreeDifferences.between(now, then));
-            lines.add(summary(now.report(), then.report()));
-            return lines;
+            return compared(now, then);
         } catch (RefusedException damaged) {
             return List.of(
                     "Cannot compare with the current database: " + damaged.getMessage(), summary(null, then.report()));
         }
+    }
+
+    private List<String> compared(TreeView now, DatabaseTreeView backup) throws IOException, RefusedException {
+        TreeView then = keepingId(Identity.of(now), backup);
+        List<String> lines = new ArrayList<>(TreeDifferences.between(now, then));
+        lines.add(summary(now.report(), then.report()));
+        return lines;
+    }
+
+    /** A tree's valid cluster ID, if it has one, and whether it has a {@code corosync.conf}. */
+    private record Identity(@Nullable ClusterId id, boolean isInCluster) {
+        static final Identity UNKNOWN = new Identity(null, false);
+
+        static Identity of(TreeView view) throws IOException, RefusedException {
+            String path = ClusterId.PATH.toString();
+            List<String> files = view.list("").stream()
+                    .filter(line -> !line.isDirectory())
+                    .map(Listing.Line::path)
+                    .toList();
+            return new Identity(
+                    files.contains(path) ? ClusterId.parse(view.read(path)).orElse(null) : null,
+                    files.contains("corosync.conf"));
+        }
+    }
+
+    private static Identity identityOf(PmxcfsStateDirectory state) {
+        try (TreeView now = DatabaseTreeView.read(state.database())) {
+            return Identity.of(now);
+        } catch (IOException | RefusedException missingOrDamaged) {
+            // Such a database is the usual reason for a restore.
+            return Identity.UNKNOWN;
+        }
+    }
+
+    /**
+     * A rollback of a running cluster keeps its ID, and so does a backup that has none. Otherwise the backup's ID returns, because the
+     * current one may only be what a new installation has generated.
+     */
+    private DatabaseTreeView keepingId(Identity now, DatabaseTreeView backup) throws IOException, RefusedException {
+        Identity then = Identity.of(backup);
+        ClusterId id = now.id();
+        boolean isKept = now.isInCluster() == then.isInCluster() && (newerThan != null || then.id() == null);
+        return isKept && id != null && !id.equals(then.id()) ? backup.with(id) : backup;
     }
 
     private static String summary(@Nullable TreeReport now, TreeReport then) {
@@ -101,7 +143,7 @@ public record BackupRestorer(Path database, @Nullable Long newerThan) {
             if (lock == null) {
                 throw state.isInUse();
             }
-            TreeSnapshot tree = raised(DatabaseTreeView.readBackup(backup), now);
+            TreeSnapshot tree = raised(keepingId(identityOf(state), DatabaseTreeView.readBackup(backup)), now);
             TreeReport report = BackupWriter.write(tree, state.fresh());
             boolean replaced = state.hasDatabase();
             Path kept = replace(state, now.format(MARK), names);

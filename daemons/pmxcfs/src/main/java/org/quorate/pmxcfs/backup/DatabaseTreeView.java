@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.journal.PathHistory;
 import org.quorate.clusterfs.log.LogSink;
+import org.quorate.clusterfs.tree.ClusterId;
 import org.quorate.clusterfs.tree.DamagedTreeException;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
@@ -145,14 +146,23 @@ public final class DatabaseTreeView implements TreeView {
      */
     DatabaseTreeView withVersionAbove(long version, int mtime) throws RefusedException {
         long own = tree.root().version();
-        long raised = (Long.compareUnsigned(version, own) > 0 ? version : own) + 1;
+        return copyAt((Long.compareUnsigned(version, own) > 0 ? version : own) + 1, mtime);
+    }
+
+    /** Returns the same tree with this ID. The result does not depend on the time, so it is equal on all nodes that restore a backup. */
+    DatabaseTreeView with(ClusterId id) throws RefusedException {
+        DatabaseTreeView copy = copyAt(tree.root().version(), tree.root().mtime());
+        return id.writeTo(copy.tree, new Stamp(0, tree.root().mtime(), 0)) ? copy : this;
+    }
+
+    private DatabaseTreeView copyAt(long version, int mtime) throws RefusedException {
         List<Row> rows = new ArrayList<>();
         for (Entry entry : tree.entries()) {
             boolean root = entry.inode() == Entry.ROOT_INODE;
             rows.add(new Row(
                     entry.inode(),
                     entry.parent(),
-                    root ? raised : entry.version(),
+                    root ? version : entry.version(),
                     root ? 0 : entry.writer(),
                     root ? mtime : entry.mtime(),
                     entry.type().number(),

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.node.Writing;
+import org.quorate.clusterfs.tree.ClusterId;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.FileModeRules;
@@ -45,6 +46,7 @@ public final class MountedFiles {
     private final Map<String, byte[]> texts = new ConcurrentHashMap<>();
 
     private volatile String hiddenEntries = "";
+    private volatile boolean isClusterIdRemovable;
 
     /**
      * Creates the files of a node in local mode.
@@ -77,6 +79,16 @@ public final class MountedFiles {
                 "openvz", own + "/openvz",
                 "lxc", own + "/lxc");
         this.generated = GeneratedFile.all(debug);
+    }
+
+    /** Lets callers remove the cluster ID or move it away, as {@code pmxcfs -l} does. */
+    public void allowRemovalOfClusterId() {
+        isClusterIdRemovable = true;
+    }
+
+    /** Returns whether callers can neither make nor change an entry at this path (spec 60 §2.8). */
+    public static boolean isReadOnly(TreePath path) {
+        return path.equals(ClusterId.PATH);
     }
 
     /** Returns the service that carries out changes. */
@@ -218,7 +230,7 @@ public final class MountedFiles {
         }
         return offset > LARGEST_OFFSET
                 ? MountedFiles::refuseByLimit
-                : Intent.to(new Operation.Write(path, (int) offset, data, false));
+                : unlessReadOnly(path, Intent.to(new Operation.Write(path, (int) offset, data, false)));
     }
 
     /**
@@ -227,7 +239,13 @@ public final class MountedFiles {
      * @param offset where the caller believes the end to be; used only for generated files
      */
     public Intent append(TreePath path, long offset, byte[] data) {
-        return isFixed(path) ? write(path, offset, data) : (writing, caller) -> writing.append(path, data, caller);
+        return isFixed(path)
+                ? write(path, offset, data)
+                : unlessReadOnly(path, (writing, caller) -> writing.append(path, data, caller));
+    }
+
+    private static Intent unlessReadOnly(TreePath path, Intent change) {
+        return isReadOnly(path) ? Intent.refused(Errno.EACCES) : change;
     }
 
     /** Rejects an oversized request. A lack of quorum is reported before any other error. */
@@ -257,27 +275,33 @@ public final class MountedFiles {
         }
         return size > LARGEST_OFFSET
                 ? MountedFiles::refuseByLimit
-                : Intent.to(Operation.Write.truncateTo(path, (int) size));
+                : unlessReadOnly(path, Intent.to(Operation.Write.truncateTo(path, (int) size)));
     }
 
     /** Creates an empty file. */
     public Intent create(TreePath path) {
-        return movable(new Operation.Create(path));
+        return unlessReadOnly(path, movable(new Operation.Create(path)));
     }
 
     /** Creates a directory. Below {@code priv/lock}, that takes a lock. */
     public Intent makeDirectory(TreePath path) {
-        return movable(new Operation.MakeDirectory(path));
+        return unlessReadOnly(path, movable(new Operation.MakeDirectory(path)));
     }
 
     /** Removes a file or an empty directory. */
     public Intent remove(TreePath path) {
-        return movable(new Operation.Delete(path));
+        // A directory in place of the cluster ID blocks its generation, and has no ID to protect.
+        Entry guarded = isReadOnly(path) && !isClusterIdRemovable ? entry(path) : null;
+        return guarded != null && !guarded.isDirectory()
+                ? Intent.refused(Errno.EACCES)
+                : movable(new Operation.Delete(path));
     }
 
     /** Moves a file or an empty directory. The caller must then wait in {@link #awaitEffect}. */
     public Intent rename(TreePath from, TreePath to) {
-        return isImmovable(to) ? Intent.refused(Errno.EACCES) : movable(new Operation.Rename(from, to));
+        return isImmovable(to) || isReadOnly(to) || (isReadOnly(from) && !isClusterIdRemovable)
+                ? Intent.refused(Errno.EACCES)
+                : movable(new Operation.Rename(from, to));
     }
 
     /** Returns whether {@link #awaitEffect} has something to wait for. */
@@ -302,7 +326,7 @@ public final class MountedFiles {
      * @param seconds seconds since 1970, truncated to 32 bits
      */
     public Intent setTime(TreePath path, long seconds) {
-        return movable(new Operation.SetMtime(path, (int) seconds));
+        return unlessReadOnly(path, movable(new Operation.SetMtime(path, (int) seconds)));
     }
 
     /**

@@ -166,6 +166,7 @@ public final class MountlessFileOperations {
             case Unresolved(Errno errno) -> Result.refused(errno);
             case Resolved resolved
             when resolved.isDirectory() || resolved.isToBeDirectory() -> Result.refused(Errno.EISDIR);
+            case Resolved resolved when MountedFiles.isReadOnly(resolved.path()) -> Result.refused(Errno.EACCES);
             case Resolved resolved when files.isGenerated(resolved.path()) -> overwrite(resolved.path(), data);
             case Resolved resolved -> replace(resolved.path(), data);
         };

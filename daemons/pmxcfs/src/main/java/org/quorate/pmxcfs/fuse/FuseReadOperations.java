@@ -26,6 +26,9 @@ final class FuseReadOperations {
     /** The mask O_ACCMODE of open(2). */
     private static final int ACCESS = 3;
 
+    /** The access modes for writing, O_TRUNC and O_APPEND. */
+    private static final int CHANGING = ACCESS | 01000 | 02000;
+
     private final MountedFiles files;
     private final FuseNodeTable nodes;
     private final FuseReplies fuseReplies;
@@ -130,6 +133,10 @@ final class FuseReadOperations {
     }
 
     void open(FuseRequest request, FuseNode node) {
+        if ((request.intAt(0) & CHANGING) != 0 && MountedFiles.isReadOnly(node.path())) {
+            fuseReplies.error(request, Errno.EACCES);
+            return;
+        }
         boolean isThere = node.isGenerated || node.shown != null || present(node) != null;
         if (isThere || !refuseStale(request, node)) {
             stale.done(request);

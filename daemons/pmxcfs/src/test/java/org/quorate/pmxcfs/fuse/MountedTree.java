@@ -33,6 +33,7 @@ import org.quorate.pmxcfs.owner.WallClock;
 final class MountedTree implements AutoCloseable {
     private final Writing writing;
     private final FileSystemThread thread;
+    private final MountedFiles files;
     private final FuseMount mount;
     private final List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
     private final List<String> lines;
@@ -43,7 +44,7 @@ final class MountedTree implements AutoCloseable {
         this.writing = writing;
         NodeStatus status = new NodeStatus(node, 1795332920L, 24897, LogSink.NONE);
         thread = new FileSystemThread(tree, status, writing, WallClock.SYSTEM, failures::add).start();
-        MountedFiles files = new MountedFiles(thread, node, new Owner(Owner.ROOT, group), new Switch());
+        files = new MountedFiles(thread, node, new Owner(Owner.ROOT, group), new Switch());
         mount = FuseMount.at(directory, files, (domain, level, text) -> lines.add(text));
     }
 
@@ -140,6 +141,10 @@ final class MountedTree implements AutoCloseable {
                         .stream()
                         .map(Listing.Line::path)
                         .toList());
+    }
+
+    MountedFiles files() {
+        return files;
     }
 
     boolean isMounted() {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.PathNames;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.cli.command.CommandFailure;
+import org.quorate.clusterfs.tree.ClusterId;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.GuestConfigPath;
 import org.quorate.clusterfs.tree.TreePath;
@@ -144,6 +145,9 @@ final class HaRestoreRules implements RestoreFilter {
         }
         if (path.matches("priv/(off-nodes|boot-units)(/.*)?")) {
             return Optional.of("it describes the nodes as they are now");
+        }
+        if (PathNames.isBelow(path, ClusterId.PATH.toString())) {
+            return Optional.of("pmxcfs generates the cluster's ID, and it never changes");
         }
         if (path.startsWith("priv/lock/")) {
             return Optional.of("locks are never restored");

@@ -164,6 +164,8 @@ public final class ClusterLeave {
                 PendingJoin.FILE,
                 QdeviceCertificateSync.SHARED,
                 EtcPve.ALERT_TARGETS,
+                // pmxcfs generates another one when it starts standalone.
+                EtcPve.ROOT.resolve("cluster-id"),
                 EtcPve.PRIVATE.resolve("lock"),
                 EtcPve.PRIVATE.resolve("removed-nodes"),
                 EtcPve.ROOT.resolve("ha"),

@@ -5,6 +5,7 @@ import static org.quorate.management.simulation.OperationScenarios.add;
 import static org.quorate.management.simulation.OperationScenarios.after;
 import static org.quorate.management.simulation.OperationScenarios.on;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,16 @@ class RejoinTest {
         assertThat(rejoined.node("a").files.content(SshKeys.SHARED))
                 .contains("bob", "carol", "root@a", "root@b")
                 .doesNotContain("alice");
+    }
+
+    /** The real pmxcfs generates another ID when it starts standalone, and refuses to have it overwritten. */
+    @Test
+    void theClustersIdStaysWithTheCluster() throws IOException {
+        Path id = EtcPve.ROOT.resolve("cluster-id");
+        FakeCluster left = after(two, on("a", (host, _) -> host.etcPve().write(id, "abcdefghijklmnopq234\n")), LEAVE);
+
+        assertThat(left.node("b").files.exists(id)).isFalse();
+        assertThat(after(left, add("b")).node("b").files.content(id)).isEqualTo("abcdefghijklmnopq234\n");
     }
 
     @Test
