@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
+import org.quorate.clusterfs.tree.ClusterId;
 import org.quorate.config.file.ConfDocument;
 import org.quorate.ha.PveManagerVersion;
 import org.quorate.ha.config.SectionFormat;
@@ -141,9 +142,8 @@ final class ClusterQueries {
                     .put("online", 1)
                     .put("ip", managedHost.address().toString()));
         }
-        String id = files.isFile(CLUSTER_ID) ? files.text(CLUSTER_ID) : "";
-        if (id.matches("[a-z2-7]{20}\n?") && status.get(0) instanceof ObjectNode first) {
-            first.put("cluster-id", id.strip());
+        if (files.isFile(CLUSTER_ID) && status.get(0) instanceof ObjectNode first) {
+            ClusterId.parse(files.bytes(CLUSTER_ID)).ifPresent(id -> first.put("cluster-id", id.text()));
         }
         return status;
     }

@@ -267,14 +267,13 @@ public final class ClusterCertificates {
         if (present.isPresent()) {
             return renewIfDue(present.get(), lock, operator);
         }
-        // A stalled rotation, or an operator who installs a CA, may be about to write the second file. A certificate of
-        // ours would
-        // replace theirs, or sign under a name that the CA is about to lose.
+        // A stalled rotation, or an operator who installs a CA, may be about to write the second file. A certificate
+        // of ours would replace theirs, or sign under a name that the CA is about to lose.
         if (PrivateKeys.readPair(files.bytes(CA_KEY)).isPresent()
                 && !Pem.certificates(files.bytes(CA)).isEmpty()) {
             throw new OperationException(
                     CA + " does not match its key, " + CA_KEY
-                            + ". If the CA is being replaced, try again afterwards. Otherwise restore the file, or run 'pvecm ca rotate'.");
+                            + ". If a rotation was interrupted, run it again. Otherwise restore the file, or run 'pvecm ca rotate'.");
         }
         lock.renew();
         keepAside(CA, "is damaged or has lost its key, so the other nodes also need 'pvecm updatecerts'", operator);
