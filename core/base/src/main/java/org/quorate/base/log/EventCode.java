@@ -112,6 +112,8 @@ public enum EventCode {
     SYNCHRONIZED("synchronized"),
     /** The cluster's files replace changes that only this node had. They are saved in the file in {@code subject}. */
     CHANGES_LOST("changes-lost"),
+    /** The files of the {@code node} have diverged from this node's. The file in {@code subject}, if any, has what was refused here. */
+    DIVERGED("diverged"),
     /** The cluster file system has written the corosync.conf whose config_version is {@code amount}. */
     CONF_INSTALLED("conf-installed"),
     /** The cluster file system has not installed a corosync.conf, or has rolled it back. The text says which and why. */

@@ -14,7 +14,7 @@ import org.quorate.clusterfs.tree.Checksum;
 /**
  * Periodically verifies that all members have the same state. The member with the lowest node ID sends a request, and
  * each member computes a checksum when the request is delivered and compares it with the requester's (spec 60 §4.5,
- * §4.8). Unlike pmxcfs, it also verifies after each exchange.
+ * §4.8). Unlike pmxcfs, it also verifies after each exchange, and any member of a mixed group may ask.
  */
 final class ChecksumVerifier {
     private final ReplicationStateMachine machine;
@@ -23,6 +23,8 @@ final class ChecksumVerifier {
 
     private long last;
     private long counter;
+    private long extraCounter;
+    private boolean isUnanswered;
     private long id;
     private SyncEpoch epoch = SyncEpoch.NONE;
     private @Nullable Checksum own;
@@ -43,7 +45,7 @@ final class ChecksumVerifier {
 
     /** Cancels any outstanding verification after a membership change. */
     void reset() {
-        id = counter;
+        isUnanswered = false;
         epoch = SyncEpoch.NONE;
     }
 
@@ -70,16 +72,34 @@ final class ChecksumVerifier {
         return taken;
     }
 
+    /** Leaves the group and joins it again at once, which is the only way to make Proxmox's pmxcfs exchange states. */
+    void forceExchange() {
+        isToBeMended = true;
+        machine.leave();
+    }
+
     private void ask() {
         if (!machine.isVerified() || !machine.isLowest() || machine.mode() != SyncMode.SYNCED) {
             return;
         }
-        if (counter != id) {
+        if (isUnanswered) {
             machine.sink().log(Domain.MAIN, Level.NOTICE, "delay verify request %016X".formatted(counter));
             return;
         }
-        counter++;
-        if (!machine.sendExchange(PmxcfsMessage.VERIFY_REQUEST, new VerifyMessageBody(counter, null).encode())) {
+        isUnanswered = true;
+        send(++counter);
+    }
+
+    /**
+     * Asks for a comparison, whether or not this member is the lowest. A and B ask at once, and a change is ordered between their
+     * requests. With equal IDs, the members would compare A's checksum with the one that they took for B, so each ID has its node's.
+     */
+    void askNow() {
+        send(((long) machine.self().nodeId() << 32) + ++extraCounter);
+    }
+
+    private void send(long request) {
+        if (!machine.sendExchange(PmxcfsMessage.VERIFY_REQUEST, new VerifyMessageBody(request, null).encode())) {
             machine.log(Level.CRIT, "failed to send VERIFY_REQUEST message");
         }
     }
@@ -102,12 +122,14 @@ final class ChecksumVerifier {
         own = checksum;
         epoch = asked;
         id = request.id();
+        isUnanswered = false;
+        machine.policy().comparisonRequested();
         if (checksum != null && sender.equals(machine.self())) {
             machine.sendExchange(PmxcfsMessage.VERIFY, new VerifyMessageBody(id, checksum).encode());
         }
     }
 
-    void received(PmxcfsMessage.Exchange message) {
+    void received(CpgProcessId sender, PmxcfsMessage.Exchange message) {
         if (!machine.isVerified()) {
             return;
         }
@@ -116,11 +138,11 @@ final class ChecksumVerifier {
                 machine.log(Level.CRIT, reason);
                 machine.leave();
             }
-            case Decoded.Value<VerifyMessageBody>(VerifyMessageBody body) -> compare(body, message.epoch());
+            case Decoded.Value<VerifyMessageBody>(VerifyMessageBody body) -> compare(sender, body, message.epoch());
         }
     }
 
-    private void compare(VerifyMessageBody theirs, SyncEpoch theirEpoch) {
+    private void compare(CpgProcessId sender, VerifyMessageBody theirs, SyncEpoch theirEpoch) {
         Checksum sum = theirs.checksum();
         if (own == null || sum == null || theirs.id() != id || !theirEpoch.equals(epoch)) {
             machine.log(Level.NOTICE, "skip verification - no checksum saved");
@@ -134,6 +156,7 @@ final class ChecksumVerifier {
                     new ReplicationEvent.ChecksumMismatch(),
                     Level.CRIT,
                     "wrong checksum %016X != %016X - restarting".formatted(sum.firstWord(), own.firstWord()));
+            machine.policy().checksumDiffers(sender);
             machine.leave();
         }
     }

@@ -85,6 +85,11 @@ final class CommitHelloRound {
         return members.stream().filter(this::isAwaited).toList();
     }
 
+    /** Returns how many members before this one have sent a hello. */
+    int rankOf(CpgProcessId member) {
+        return (int) hellos.keySet().stream().takeWhile(other -> !other.equals(member)).count();
+    }
+
     boolean isMixed() {
         return !others.isEmpty();
     }

@@ -28,7 +28,9 @@ import org.quorate.clusterfs.message.Decoded;
 import org.quorate.clusterfs.replication.WitnessClient.Verdict;
 import org.quorate.clusterfs.tree.ConflictArchive;
 import org.quorate.clusterfs.tree.Errno;
+import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
+import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
 
@@ -50,6 +52,9 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     /** For how many ticks a member expects the quorum that an operator is about to force. */
     private static final int FORCING_TICKS = 10;
+
+    /** A program that repeats a failing rename forces an exchange only once in so many seconds. Comparisons cover the time between. */
+    private static final int FORCED_EXCHANGE_GAP = 60;
 
     private enum Phase {
         /** This member is in an exchange, or out of the group. */
@@ -75,6 +80,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     private final WriteQuorum quorum;
     private final CommitLog log;
     private final ConflictKeeper conflicts;
+    private final DivergenceDetector divergence;
+    private final ComparisonSchedule comparisons = new ComparisonSchedule();
     private final ChangeCommitter committer;
     private final BackgroundSync disk;
     private final LastTermTracker lastTerm;
@@ -118,6 +125,11 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     /** The ticks for which this member still waits for {@link #promiseSync}. */
     private int promiseTicks;
 
+    /** Whether a change was applied since the last exchange that other releases apply differently. */
+    private boolean isExchangeDue;
+
+    private long nextForcedExchange = Long.MIN_VALUE;
+
     CommitLogDeliveryPolicy(
             ReplicationStateMachine machine,
             TreeReplication files,
@@ -130,6 +142,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         this.quorum = files.quorum();
         this.log = log;
         this.conflicts = new ConflictKeeper(machine, files, log, archive);
+        this.divergence = new DivergenceDetector(machine, files, archive);
         this.committer = new ChangeCommitter(machine, files, log);
         this.disk = disk;
         this.lastTerm = new LastTermTracker(machine, quorum, log, this::startSync);
@@ -139,6 +152,27 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         this.fsync = new QuorumSync(machine, quorum, log, disk, witness);
         this.probes = new MemberProbes(machine);
         this.rings = new StoredRingReports(machine, quorum, disk);
+        files.observe(new Observer());
+    }
+
+    private final class Observer implements TreeReplication.Observer {
+        @Override
+        public void applied(Operation operation, Stamp stamp, Result result) {
+            divergence.applied(operation, stamp, result, phase == Phase.MIXED);
+            isExchangeDue |= tree.removesTargetInOldReleases(operation);
+            if (phase == Phase.MIXED) {
+                comparisons.applied(operation, result, machine.elapsed());
+            }
+        }
+
+        @Override
+        public boolean statesCompared(List<TreeIndexComparison.Member> members, TreeIndexComparison exchange) {
+            isExchangeDue = false;
+            if (round.isMixed()) {
+                store(() -> divergence.statesCompared(members, exchange));
+            }
+            return !machine.mode().isOut();
+        }
     }
 
     QuorumSync fsync() {
@@ -245,6 +279,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     @Override
     public void disconnected() {
+        divergence.left();
         cancelSyncs();
     }
 
@@ -485,6 +520,9 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     private void hellosComplete() throws StoreException {
         isUnmixed = !round.isMixed();
+        if (isUnmixed) {
+            divergence.unmixed();
+        }
         if (round.isMixed()) {
             if (round.authority() != WriteAuthority.NONE) {
                 lastTerm.record(new TermEvent.Mixed());
@@ -565,7 +603,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     @Override
     public void prepareTakeover() {
         store(() -> {
-            if (conflicts.keepIfDiverged(round.lineageOf(leader()), round.forkOf(leader()))) {
+            if (conflicts.keepIfDiverged(round.lineageOf(leader()), round.forkOf(leader()), divergence.commonVersionIfLosing())) {
                 fsync.answerAll(Errno.EIO);
             }
             if (!round.isMixed()) {
@@ -576,6 +614,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     @Override
     public void adoptLeader() {
+        divergence.adopted(!machine.members().isSynced(machine.self()));
         store(() -> {
             if (round.isMixed()) {
                 // A group without quorum leaves the changes pending, because the next one may have to carry them.
@@ -615,6 +654,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             // an older copy of its own tree.
             store(() -> log.setFork(null));
             fsync.open(false);
+            divergence.inSync();
+            comparisons.changed(machine.elapsed());
         }
         restartIfAuthorityChanged();
     }
@@ -655,6 +696,37 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             lastTerm.record(new TermEvent.Mixed());
         }
         machine.applyNow(message);
+        compareIfDue();
+    }
+
+    /** Starts a state exchange or a comparison of the checksums, if the changes that were applied call for one. */
+    private void compareIfDue() {
+        if (!areAllSynced || machine.mode() != SyncMode.SYNCED) {
+            return;
+        }
+        long now = machine.elapsed();
+        boolean isExchanging = isExchangeDue && (phase != Phase.MIXED || now >= nextForcedExchange);
+        isExchangeDue = false;
+        if (isExchanging && phase != Phase.MIXED) {
+            machine.restartExchange();
+        } else if (isExchanging && round.rankOf(machine.self()) == 0) {
+            nextForcedExchange = now + FORCED_EXCHANGE_GAP;
+            machine.log(Level.NOTICE, "older releases remove the target of the last rename - trigger resync");
+            machine.verifier().forceExchange();
+        } else if (phase == Phase.MIXED && comparisons.takeDue(now, round.rankOf(machine.self()))) {
+            machine.verifier().askNow();
+        }
+    }
+
+    @Override
+    public void comparisonRequested() {
+        comparisons.compared(machine.elapsed());
+        divergence.comparisonRequested(phase == Phase.MIXED && areAllSynced);
+    }
+
+    @Override
+    public void checksumDiffers(CpgProcessId other) {
+        divergence.differs(other);
     }
 
     @Override
@@ -666,6 +738,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     public void endBatch() {
         if (phase == Phase.TERM && !machine.mode().isOut()) {
             committer.acknowledge();
+            compareIfDue();
         }
     }
 
@@ -758,6 +831,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             return;
         }
         log.syncIfStalled(this::startSync);
+        compareIfDue();
         if (isBlocked()) {
             // The exchange after an eviction needs every member, so a second sick one must be found at the same time.
             probes.probe(machine.members().all());

@@ -26,10 +26,15 @@ final class ConflictKeeper {
         this.archive = archive;
     }
 
-    /** Compares this node's past with the leader's, and returns whether a copy was needed. */
-    boolean keepIfDiverged(TreeLineage lineage, @Nullable TreeFork fork) throws StoreException {
+    /**
+     * Compares this node's past with the leader's, and returns whether a copy was needed.
+     *
+     * @param known the common version, if the members are known to have applied the same changes differently
+     */
+    boolean keepIfDiverged(TreeLineage lineage, @Nullable TreeFork fork, OptionalLong known) throws StoreException {
         OptionalLong byLogs = divergenceByLogs(lineage, fork);
         OptionalLong common = byLogs.isPresent() && files.hasOwnEntries() ? byLogs : files.divergence();
+        common = common.isPresent() ? common : known;
         if (common.isEmpty()) {
             return false;
         }

@@ -89,6 +89,12 @@ interface DeliveryPolicy {
     /** Is called when all members have the leader's state. */
     default void allSynced() {}
 
+    /** Is called at the point in the group's order at which the members take their checksums. */
+    default void comparisonRequested() {}
+
+    /** Is called before this member leaves, because its checksum differs from that of another. */
+    default void checksumDiffers(CpgProcessId other) {}
+
     /** Handles a message in the group's order while this member is synced. */
     void deliver(SyncMessageQueue.Held message);
 

@@ -427,7 +427,7 @@ final class ReplicationStateMachine {
                 verifier.exchangeEnded();
             }
             case PmxcfsMessage.VERIFY_REQUEST -> verifier.requested(sender, message);
-            case PmxcfsMessage.VERIFY -> verifier.received(message);
+            case PmxcfsMessage.VERIFY -> verifier.received(sender, message);
             default -> {}
         }
     }

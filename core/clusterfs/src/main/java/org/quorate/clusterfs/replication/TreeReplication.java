@@ -46,6 +46,16 @@ public final class TreeReplication implements ReplicatedState {
         void delivering(CpgProcessId sender, Operation operation);
     }
 
+    /** Follows the tree's changes and state exchanges. */
+    interface Observer {
+        default void applied(Operation operation, Stamp stamp, Result result) {}
+
+        /** Is called before any update is sent. Returns false to leave the group. */
+        default boolean statesCompared(List<TreeIndexComparison.Member> members, TreeIndexComparison exchange) {
+            return true;
+        }
+    }
+
     private static final TreePath COROSYNC_CONF = TreePath.of("corosync.conf");
 
     private final Tree tree;
@@ -53,6 +63,7 @@ public final class TreeReplication implements ReplicatedState {
     private final CorosyncConfListener listener;
     private final LogSink log;
     private DeliveryListener deliveries = (sender, operation) -> {};
+    private Observer observer = new Observer() {};
 
     private final List<Entry> updates = new ArrayList<>();
     private long updateMemory;
@@ -84,6 +95,10 @@ public final class TreeReplication implements ReplicatedState {
 
     WriteQuorum quorum() {
         return quorum;
+    }
+
+    void observe(Observer next) {
+        observer = next;
     }
 
     /** Sets the listener for the changes that are delivered from now on. */
@@ -160,7 +175,7 @@ public final class TreeReplication implements ReplicatedState {
             }
         }
         TreeIndexComparison exchange = new TreeIndexComparison(members);
-        if (!isRelated(members, exchange.leader(), group.self())) {
+        if (!isRelated(members, exchange.leader(), group.self()) || !observer.statesCompared(members, exchange)) {
             return Optional.empty();
         }
         leaderIndex = exchange.leaderIndex();
@@ -229,18 +244,24 @@ public final class TreeReplication implements ReplicatedState {
 
     /**
      * Returns the last version that this tree can have in common with the leader's, if the leader's updates show that the two have diverged.
-     * A tree that is merely behind has every entry that the leader last changed at or before this tree's version.
+     * A tree that is merely behind has every entry that the leader last changed at or before this tree's version, and a lower
+     * version than the leader's.
      */
     OptionalLong divergence() {
         if (!hasOwnEntries()) {
             return OptionalLong.empty();
         }
         long version = tree.root().version();
-        return updates.stream()
+        OptionalLong byUpdates = updates.stream()
                 .filter(entry -> Long.compareUnsigned(entry.version(), version) <= 0)
                 .filter(entry -> tree.ownCopyOf(entry) == null)
                 .mapToLong(entry -> entry.version() - 1)
                 .min();
+        boolean hasMore = ownIndex != null
+                && leaderIndex != null
+                && leaderIndex.version() == version
+                && !ownIndex.missingIn(leaderIndex).isEmpty();
+        return byUpdates.isEmpty() && hasMore ? OptionalLong.of(version) : byUpdates;
     }
 
     @Override
@@ -322,12 +343,14 @@ public final class TreeReplication implements ReplicatedState {
             group.send(TreeOperationCodec.subtype(unlock), TreeOperationCodec.encode(unlock));
         }
         deliveries.delivering(sender, operation);
-        Result result = tree.apply(operation, new Stamp(sender.nodeId(), mtime, seconds));
+        Stamp stamp = new Stamp(sender.nodeId(), mtime, seconds);
+        Result result = tree.apply(operation, stamp);
         if (tree.hasFailed()) {
             // The node rejoins once it can store again, and then receives the changes that the others have applied.
             return new DeliveryOutcome(
                     result, tree.hasFailedForGood() ? DeliveryOutcome.Next.STOP : DeliveryOutcome.Next.REJOIN);
         }
+        observer.applied(operation, stamp, result);
         if (result.isOk()) {
             warnIfAlone(group.members());
         }

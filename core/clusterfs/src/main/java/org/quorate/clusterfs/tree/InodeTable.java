@@ -21,6 +21,8 @@ final class InodeTable {
     private Entry root;
     private long bytes;
     private long memory;
+    private long fingerprint;
+    private boolean keepsFingerprint;
 
     InodeTable(Entry root) {
         this.root = root;
@@ -32,6 +34,8 @@ final class InodeTable {
     }
 
     void setRoot(Entry root) {
+        toggle(this.root);
+        toggle(root);
         this.root = root;
         entries.put(Entry.ROOT_INODE, root);
     }
@@ -74,7 +78,9 @@ final class InodeTable {
     /** Adds an entry, or replaces the older entry with the same inode, which may have had another path. */
     void put(Entry entry) {
         Entry before = entries.put(entry.inode(), entry);
+        toggle(entry);
         if (before != null) {
+            toggle(before);
             bytes -= before.size();
             memory -= before.memory();
             if (before.parent() != entry.parent() || !before.name().equals(entry.name())) {
@@ -91,6 +97,7 @@ final class InodeTable {
         if (entry == null) {
             return;
         }
+        toggle(entry);
         bytes -= entry.size();
         memory -= entry.memory();
         unlink(entry);
@@ -110,6 +117,26 @@ final class InodeTable {
 
     NavigableMap<Long, Entry> byInode() {
         return Collections.unmodifiableNavigableMap(entries);
+    }
+
+    /** See {@link Tree#fingerprint}. */
+    long fingerprint() {
+        if (!keepsFingerprint) {
+            keepsFingerprint = true;
+            fingerprint = 0;
+            entries.values().forEach(this::toggle);
+        }
+        return fingerprint;
+    }
+
+    void forgetFingerprint() {
+        keepsFingerprint = false;
+    }
+
+    private void toggle(Entry entry) {
+        if (keepsFingerprint) {
+            fingerprint ^= entry.indexDigest().firstWord() + entry.inode();
+        }
     }
 
     /** Returns the sum of all sizes. */

@@ -5,11 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 
-/**
- * Performs a rename with the checks of spec 60 §2.4.2, in their order. It reproduces both of pmxcfs's rename bugs as
- * far as other nodes can see them: an existing target is removed before it is known that the rename can succeed. Here
- * the target's row is deleted too, so the stored rows remain a valid tree.
- */
+/** Performs a rename with the checks of spec 60 §2.4.2, in their order. */
 final class RenameExecutor {
     private final TreeState state;
     private final TreePath from;
@@ -25,6 +21,16 @@ final class RenameExecutor {
         this.stamp = stamp;
         this.fromGuest = GuestConfigPath.of(from);
         this.toGuest = GuestConfigPath.of(to);
+    }
+
+    /** See {@link Tree#removesTargetInOldReleases}. */
+    static boolean removesTargetInOldReleases(InodeTable table, Operation.Rename rename) {
+        Entry source = table.find(rename.path());
+        Entry target = table.find(rename.to());
+        return source != null
+                && target != null
+                && !table.hasChildren(target)
+                && (source.inode() == target.inode() || table.hasChildren(source));
     }
 
     Result apply() {
@@ -86,22 +92,14 @@ final class RenameExecutor {
         if (state.table().hasChildren(target)) {
             return Result.refused(Errno.ENOTEMPTY);
         }
-        touchBoth();
         if (target.inode() == entry.inode()) {
-            state.log.log(Domain.MAIN, Level.CRIT, "unlink_tree_entry: assertion 'parent->inode == te->parent' failed");
-            return drop(target, Errno.EIO);
+            return Result.OK;
         }
         if (state.table().hasChildren(entry)) {
-            return drop(target, Errno.ENOTEMPTY);
+            return Result.refused(Errno.ENOTEMPTY);
         }
+        touchBoth();
         return move(entry, target.parent(), target.name(), List.of(target.inode()));
-    }
-
-    /** Removes the target without creating a new version, as pmxcfs does. */
-    private Result drop(Entry target, Errno errno) {
-        return state.commit(null, List.of(target.inode()), List.of())
-                ? Result.refused(errno)
-                : Result.refused(Errno.EIO);
     }
 
     private void touchBoth() {

@@ -272,6 +272,36 @@ public final class Tree {
         return Checksum.finish(digest);
     }
 
+    /**
+     * Returns a hash of all entries that can also be computed from an index. Until {@link #forgetFingerprint}, each change updates it, at
+     * the cost of hashing the entries that it writes.
+     */
+    public long fingerprint() {
+        return state.table().fingerprint();
+    }
+
+    public void forgetFingerprint() {
+        state.table().forgetFingerprint();
+    }
+
+    /**
+     * Returns whether this is a rename that changes nothing here, but whose target pmxcfs up to 9.1.6 and Quorate up to 1.1.1 remove
+     * (spec 60 §2.4.2).
+     */
+    public boolean removesTargetInOldReleases(Operation operation) {
+        return operation instanceof Operation.Rename rename
+                && RenameExecutor.removesTargetInOldReleases(state.table(), rename);
+    }
+
+    /** Returns a copy that is stored nowhere, and shares the contents of this tree's files. */
+    Tree scratchCopy() {
+        InodeTable table = new InodeTable(root());
+        state.table().ascending().stream().skip(1).forEach(table::put);
+        TreeState copy = new TreeState(table, TreeStore.NONE, LogSink.NONE);
+        copy.guests.rebuild(table);
+        return new Tree(copy);
+    }
+
     public Usage usage() {
         return new Usage(state.table().bytes(), state.table().ascending().size());
     }

@@ -132,6 +132,15 @@ public final class TreeIndex {
         return Checksum.at(bytes, HEADER + ENTRY * position + 8);
     }
 
+    /** Returns the {@linkplain Tree#fingerprint fingerprint} of the tree that has this index. */
+    public long fingerprint() {
+        long fingerprint = 0;
+        for (int i = 0; i < size(); i++) {
+            fingerprint ^= digest(i).firstWord() + inode(i);
+        }
+        return fingerprint;
+    }
+
     /** Returns the inodes of this index that {@code other} lacks or has with a different digest. */
     public List<Long> differingFrom(TreeIndex other) {
         Map<Long, Checksum> theirs = other.digests();

@@ -63,6 +63,10 @@ public final class TreePath {
         return names;
     }
 
+    TreePath withSuffix(String suffix) {
+        return new TreePath(raw + suffix);
+    }
+
     /** Returns the part before the last name, as {@code dirname} does, or the root if there is none. */
     public TreePath parent() {
         String path = withoutTrailingSlashes(raw);

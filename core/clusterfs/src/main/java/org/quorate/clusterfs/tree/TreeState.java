@@ -116,7 +116,7 @@ final class TreeState {
      * Stores a change and then makes it visible. Returns false on failure, after which everything fails until the store
      * accepts changes again.
      */
-    boolean commit(@Nullable Entry root, List<Long> deleted, List<Entry> written) {
+    boolean commit(Entry root, List<Long> deleted, List<Entry> written) {
         long growth = growth(written);
         if (growth > 0 && !hasMemoryFor(growth)) {
             return false;
@@ -139,9 +139,7 @@ final class TreeState {
         for (Entry entry : written) {
             table.put(entry);
         }
-        if (root != null) {
-            table.setRoot(root);
-        }
+        table.setRoot(root);
         return true;
     }
 

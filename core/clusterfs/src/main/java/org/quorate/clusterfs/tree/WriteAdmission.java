@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Checks a caller's request before it is sent to the group, and either answers it at once or decides what to send (spec
  * 60 §4.7).
  *
- * <p>It handles locally the requests that would harm a pmxcfs node: a rename onto itself, an impossible rename over an
+ * <p>It handles locally the requests that would harm pmxcfs up to 9.1.6: a rename onto itself, an impossible rename over an
  * empty directory, and growing an empty file by truncate (docs/reference/differences.md 15). Its view may be out of
  * date by the time the group delivers the message, but every node still arrives at the same tree.
  */

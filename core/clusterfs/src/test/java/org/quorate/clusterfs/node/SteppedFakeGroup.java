@@ -110,6 +110,9 @@ final class SteppedFakeGroup {
         /** For each tree that has lost a merge, the last version that it had in common with the winner. */
         final List<Long> kept = new ArrayList<>();
 
+        /** The trees that were given to the archive. The member's own tree keeps changing. */
+        final List<Tree> keptTrees = new ArrayList<>();
+
         private final MemoryLogFile logFile = new MemoryLogFile();
         private final List<DeliveredMessage> batch = new ArrayList<>();
         private boolean isCollecting;
@@ -200,7 +203,7 @@ final class SteppedFakeGroup {
             ReplicatedTreeWriter started = new ReplicatedTreeWriter(
                     tree,
                     CommitLog.open(tree, logFile),
-                    (losing, common) -> "copy " + kept.add(common),
+                    (losing, common) -> "copy " + (kept.add(common) && keptTrees.add(losing)),
                     this::sync,
                     new NodeStatus("node" + id.nodeId(), STARTED, id.pid(), LogSink.NONE),
                     "192.0.2." + id.nodeId(),
@@ -312,6 +315,7 @@ final class SteppedFakeGroup {
     private final Map<Integer, Long> rejoins = new HashMap<>();
     private long seconds = 1;
     private long rings;
+    private RingId lastRing = RingId.NONE;
 
     /** The witness of the processes that start from now on. */
     @Nullable
@@ -403,10 +407,21 @@ final class SteppedFakeGroup {
 
     /** These nodes form a ring whose verdict has not reached them yet. */
     RingId formUndecided(Node... ring) {
+        lastRing = new RingId(ring[0].id.nodeId(), ++rings);
+        enter(lastRing, ring);
+        return lastRing;
+    }
+
+    /** Changes the members of the group within the last ring, and lets it come to rest. */
+    void regroup(Node... members) {
+        enter(lastRing, members);
+        deliverAll();
+    }
+
+    private void enter(RingId id, Node... ring) {
         List<Node> partition = List.of(ring);
         List<CpgProcessId> present = partition.stream().map(node -> node.id).toList();
         boolean joined = partition.stream().anyMatch(node -> !node.partition.containsAll(partition));
-        RingId id = new RingId(ring[0].id.nodeId(), ++rings);
         for (Node node : nodes) {
             node.partition = partition.contains(node)
                     ? partition
@@ -415,7 +430,6 @@ final class SteppedFakeGroup {
                             .toList();
         }
         partition.forEach(node -> node.give(() -> node.enter(present, joined, id)));
-        return id;
     }
 
     void decide(RingId id, boolean quorate, int expected, Node... ring) {

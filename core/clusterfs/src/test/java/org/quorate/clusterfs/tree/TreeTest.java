@@ -244,33 +244,29 @@ class TreeTest {
         assertThat(entry("f").content()).hasSize(3);
     }
 
-    /**
-     * pmxcfs does the same, so the checksums agree. Here the target's row is deleted too, so the next start finds a
-     * valid tree.
-     */
     @Test
-    void renamingAFullDirectoryOverAnEmptyOneTakesTheTargetAway() throws Exception {
+    void renamingAFullDirectoryOverAnEmptyOneChangesNothing() throws Exception {
         mkdir("full");
         create("full/f");
         mkdir("empty");
-        long version = tree.root().version();
+        Checksum before = tree.checksum();
         assertThat(rename("full", "empty")).isEqualTo(Errno.ENOTEMPTY);
-        assertThat(tree.find(path("empty"))).isNull();
-        assertThat(tree.root().version()).isEqualTo(version);
-        assertThat(mkdir("empty")).isNull();
+        assertThat(tree.checksum()).isEqualTo(before);
+        assertThat(tree.removesTargetInOldReleases(new Operation.Rename(path("full"), path("empty"))))
+                .isTrue();
+        assertThat(tree.removesTargetInOldReleases(new Operation.Rename(path("empty"), path("full"))))
+                .isFalse();
         assertStoredIsWhatIsShown();
     }
 
     @Test
-    void renamingOntoItselfTakesTheEntryAway() throws Exception {
+    void renamingOntoItselfChangesNothing() throws Exception {
         create("f");
-        long version = tree.root().version();
-        assertThat(rename("f", "f")).isNotNull();
-        assertThat(tree.find(path("f"))).isNull();
-        assertThat(tree.root().version()).isEqualTo(version);
-        assertThat(lines)
-                .containsExactly("[main] crit: unlink_tree_entry: assertion 'parent->inode == te->parent' failed");
-        assertThat(create("f")).isNull();
+        Checksum before = tree.checksum();
+        assertThat(rename("f", "f")).isNull();
+        assertThat(tree.checksum()).isEqualTo(before);
+        assertThat(tree.removesTargetInOldReleases(new Operation.Rename(path("f"), path("f"))))
+                .isTrue();
         assertStoredIsWhatIsShown();
     }
 

@@ -34,7 +34,7 @@ public final class ServiceEventExtractor {
         EventData data = coded.data();
         String line = coded.line().text().strip();
         String text = switch (data.code()) {
-            case CHANGES_LOST, QNETD_CONNECTED -> data.subject();
+            case CHANGES_LOST, DIVERGED, QNETD_CONNECTED -> data.subject();
             case QNETD_LOST, QNETD_UNREACHABLE -> data.subject() + ' ' + line;
             default -> line;
         };

@@ -1,0 +1,202 @@
+package org.quorate.clusterfs.replication;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
+import org.quorate.base.log.Level;
+import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.tree.ConflictArchive;
+import org.quorate.clusterfs.tree.Operation;
+import org.quorate.clusterfs.tree.RefusedChanges;
+import org.quorate.clusterfs.tree.Result;
+import org.quorate.clusterfs.tree.Stamp;
+import org.quorate.clusterfs.tree.StoreException;
+import org.quorate.clusterfs.tree.Tree;
+import org.quorate.clusterfs.tree.TreeIndex;
+
+/**
+ * Tells in a state exchange whether a member has diverged from this one, or is merely behind or ahead. Proxmox's pmxcfs says nothing when
+ * its checksum differs: it leaves, and returns with its index. That index shows a divergence in two cases:
+ *
+ * <ul>
+ *   <li>This tree had the same version, with other entries.
+ *   <li>Its version is higher, although this member has been delivered every change since the two were in sync.
+ * </ul>
+ */
+final class DivergenceDetector {
+    /** The number of versions whose fingerprints are kept. */
+    private static final int HISTORY = 1 << 15;
+
+    /** For so many versions after a mixed group, fingerprints are still taken, because the member that left may be that far ahead. */
+    private static final int AFTERMATH = 1 << 12;
+
+    private final ReplicationStateMachine machine;
+    private final Tree tree;
+    private final WriteQuorum quorum;
+    private final ConflictArchive archive;
+    private final RefusedChanges refused = new RefusedChanges();
+
+    /** A version and its fingerprint, at the version modulo {@link #HISTORY}. It is empty outside of mixed clusters. */
+    private long[] history = {};
+
+    private long recordUntil;
+
+    /** The members that were in sync with this one in the ring {@link #peersRing}, which it has not left since. */
+    private final Set<CpgProcessId> peers = new HashSet<>();
+
+    private long peersRing;
+
+    /** The version at the last comparison, and at the last one that no member has contradicted. */
+    private long compared;
+
+    private long agreed;
+
+    /** Whether the tree that is about to replace this one is known to have diverged from it. */
+    private boolean isLosing;
+
+    DivergenceDetector(ReplicationStateMachine machine, TreeReplication files, ConflictArchive archive) {
+        this.machine = machine;
+        this.tree = files.tree();
+        this.quorum = files.quorum();
+        this.archive = archive;
+    }
+
+    private long version() {
+        return tree.root().version();
+    }
+
+    private static int slot(long version) {
+        return 2 * Math.floorMod(version, HISTORY);
+    }
+
+    private void record(boolean isMixed) {
+        if (isMixed) {
+            history = history.length == 0 ? new long[2 * HISTORY] : history;
+            recordUntil = version() + AFTERMATH;
+        }
+        if (history.length > 0 && version() <= recordUntil) {
+            history[slot(version())] = version();
+            history[slot(version()) + 1] = tree.fingerprint();
+        } else {
+            tree.forgetFingerprint();
+        }
+    }
+
+    void applied(Operation operation, Stamp stamp, Result result, boolean isMixed) {
+        record(isMixed);
+        if (isMixed && !result.isOk()) {
+            refused.add(version(), operation, stamp);
+        }
+    }
+
+    /** Reports that all members of a mixed group count as being in sync. */
+    void inSync() {
+        forgetPeersOfOtherRings();
+        peers.addAll(machine.members().all());
+        record(true);
+    }
+
+    private void forgetPeersOfOtherRings() {
+        if (peersRing != quorum.ringSequence()) {
+            peers.clear();
+            peersRing = quorum.ringSequence();
+        }
+    }
+
+    void left() {
+        peers.clear();
+    }
+
+    void comparisonRequested(boolean isMixed) {
+        // A member that differed in the last comparison has left. What was refused before it is needed until it returns.
+        Set<Integer> present = machine.members().nodeIds();
+        if (peers.stream().allMatch(peer -> present.contains(peer.nodeId()))) {
+            agreed = compared;
+            compared = version();
+            refused.dropBefore(agreed);
+        }
+        if (isMixed) {
+            inSync();
+        }
+    }
+
+    /** Reports that this member's checksum differs from that of another. */
+    void differs(CpgProcessId other) {
+        isLosing = true;
+        report(other, "");
+    }
+
+    /** Judges the states of a mixed group, before the leader's tree replaces any other. */
+    void statesCompared(List<TreeIndexComparison.Member> members, TreeIndexComparison exchange) throws StoreException {
+        forgetPeersOfOtherRings();
+        Set<CpgProcessId> synced = exchange.synced();
+        for (TreeIndexComparison.Member member : members) {
+            CpgProcessId process = member.process();
+            if (hasDiverged(member)) {
+                isLosing |= synced.contains(process);
+                report(process, synced.contains(process) || !peers.contains(process) ? "" : keepRefusedChanges());
+            }
+        }
+        if (!synced.contains(machine.self())) {
+            // If the exchange is interrupted, the others are ahead for a good reason.
+            peers.clear();
+        }
+    }
+
+    /** Members with commit logs apply a change at different times, so one of them can be ahead for a good reason. */
+    void unmixed() {
+        machine.members().all().forEach(peers::remove);
+    }
+
+    private boolean hasDiverged(TreeIndexComparison.Member member) {
+        TreeIndex index = member.index();
+        if (index.version() > version()) {
+            return peers.contains(member.process());
+        }
+        // A member that yields offers the version 0.
+        return index.version() > 0
+                && history.length > 0
+                && history[slot(index.version())] == index.version()
+                && history[slot(index.version()) + 1] != index.fingerprint();
+    }
+
+    private String keepRefusedChanges() throws StoreException {
+        Tree theirs = refused.appliedTo(tree).orElse(null);
+        String file = theirs == null ? "" : archive.keep(theirs, version());
+        refused.dropBefore(Long.MAX_VALUE);
+        return file;
+    }
+
+    private void report(CpgProcessId other, String file) {
+        machine.log(
+                EventData.of(EventCode.DIVERGED).withNode(other.nodeId()).withSubject(file),
+                Level.WARNING,
+                "the files of " + other + " have diverged from those of this node, and one side replaces the other"
+                        + (file.isEmpty()
+                                ? ""
+                                : "; the changes that this node has refused are saved in " + file
+                                        + " ('quorate fs conflicts' lists and restores them)"));
+    }
+
+    /** Returns the last version that both had, if the leader's tree is known to have diverged from this one. */
+    OptionalLong commonVersionIfLosing() {
+        return isLosing ? OptionalLong.of(agreed) : OptionalLong.empty();
+    }
+
+    /** Reports that this member has the leader's tree, either as its own or in place of it. */
+    void adopted(boolean isReplaced) {
+        // A member that is alone has yet to meet the tree from which its own differs.
+        isLosing &= machine.members().isAlone();
+        if (isReplaced) {
+            history = new long[0];
+            refused.dropBefore(Long.MAX_VALUE);
+        }
+        if (isReplaced || compared == 0) {
+            compared = version();
+            agreed = compared;
+        }
+    }
+}
