@@ -77,7 +77,8 @@ class DivergedMemberTest extends InteropTest {
         Files.writeString(quorate.path(PmxcfsStandIn.GARBLED), "usual");
 
         await("a wrong checksum", () -> proxmox.log().contains("wrong checksum"));
-        note(layout + ": found after " + Duration.ofNanos(System.nanoTime() - began).toMillis() + " ms");
+        note(layout + ": found after "
+                + Duration.ofNanos(System.nanoTime() - began).toMillis() + " ms");
         await("the finding", () -> quorate.log().contains("have diverged"));
         awaitAgreement();
         String winner = layout.startsWith("r") ? "?????" : "usual";

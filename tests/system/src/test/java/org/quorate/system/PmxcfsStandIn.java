@@ -74,7 +74,9 @@ public final class PmxcfsStandIn {
             }
         }
         List<String> command = new ArrayList<>(JavaCommand.of(
-                List.of("@" + JavaCommand.SOURCES.resolve("packaging/jvm/pmxcfs.args"), "-D" + DIRECTORY + "=" + directory),
+                List.of(
+                        "@" + JavaCommand.SOURCES.resolve("packaging/jvm/pmxcfs.args"),
+                        "-D" + DIRECTORY + "=" + directory),
                 "org.quorate.pmxcfs.Pmxcfs"));
         int classPath = command.indexOf("-cp") + 1;
         command.set(classPath, directory + File.pathSeparator + command.get(classPath));
@@ -98,7 +100,8 @@ public final class PmxcfsStandIn {
                     code.invokestatic(
                             ClassDesc.of(PmxcfsStandIn.class.getName()),
                             call.name().stringValue(),
-                            call.typeSymbol().insertParameterTypes(0, call.owner().asSymbol()));
+                            call.typeSymbol()
+                                    .insertParameterTypes(0, call.owner().asSymbol()));
                 default -> code.with(call);
             }
         } else {
@@ -106,9 +109,11 @@ public final class PmxcfsStandIn {
         }
     }
 
-    public static WriteAdmission.Decision decide(WriteAdmission admission, Operation operation, boolean quorate, long seconds) {
+    public static WriteAdmission.Decision decide(
+            WriteAdmission admission, Operation operation, boolean quorate, long seconds) {
         if (operation instanceof Operation.Write write && write.data().length > 0 && is(write, REDIRECTED)) {
-            return new WriteAdmission.Send(List.of(), new Operation.Write(TreePath.of(IMPLICIT), 0, write.data(), true));
+            return new WriteAdmission.Send(
+                    List.of(), new Operation.Write(TreePath.of(IMPLICIT), 0, write.data(), true));
         }
         return operation instanceof Operation.Rename
                 ? new WriteAdmission.Send(List.of(), operation)
@@ -117,7 +122,10 @@ public final class PmxcfsStandIn {
 
     public static Result apply(Tree tree, Operation operation, Stamp stamp) {
         if (operation instanceof Operation.Write write && is(write, GARBLED)) {
-            return tree.apply(new Operation.Write(write.path(), 0, "?".repeat(write.data().length).getBytes(UTF_8), true), stamp);
+            return tree.apply(
+                    new Operation.Write(
+                            write.path(), 0, "?".repeat(write.data().length).getBytes(UTF_8), true),
+                    stamp);
         }
         if (operation instanceof Operation.Write && is(operation, IMPLICIT)) {
             tree.apply(new Operation.Create(operation.path()), stamp);
@@ -134,9 +142,13 @@ public final class PmxcfsStandIn {
         rest.remove(target);
         ByteBuffer index = ByteBuffer.allocate(32 + 40 * rest.size()).order(ByteOrder.LITTLE_ENDIAN);
         index.putLong(tree.root().version()).putLong(rest.getLast().inode());
-        index.putInt(tree.root().writer()).putInt(tree.root().mtime()).putInt(rest.size()).putInt(index.capacity());
+        index.putInt(tree.root().writer())
+                .putInt(tree.root().mtime())
+                .putInt(rest.size())
+                .putInt(index.capacity());
         for (Entry entry : rest) {
-            entry.indexDigest().copyTo(index.array(), index.putLong(entry.inode()).position());
+            entry.indexDigest()
+                    .copyTo(index.array(), index.putLong(entry.inode()).position());
             index.position(index.position() + 32);
         }
         if (!tree.commitUpdates(tree.index(), TreeIndex.decode(index.array()), List.of(), stamp.localSeconds())) {

@@ -87,7 +87,9 @@ final class CommitHelloRound {
 
     /** Returns how many members before this one have sent a hello. */
     int rankOf(CpgProcessId member) {
-        return (int) hellos.keySet().stream().takeWhile(other -> !other.equals(member)).count();
+        return (int) hellos.keySet().stream()
+                .takeWhile(other -> !other.equals(member))
+                .count();
     }
 
     boolean isMixed() {

@@ -603,7 +603,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     @Override
     public void prepareTakeover() {
         store(() -> {
-            if (conflicts.keepIfDiverged(round.lineageOf(leader()), round.forkOf(leader()), divergence.commonVersionIfLosing())) {
+            if (conflicts.keepIfDiverged(
+                    round.lineageOf(leader()), round.forkOf(leader()), divergence.commonVersionIfLosing())) {
                 fsync.answerAll(Errno.EIO);
             }
             if (!round.isMixed()) {

@@ -27,7 +27,8 @@ final class ComparisonSchedule {
     private long nextUrgent = Long.MIN_VALUE;
 
     void applied(Operation operation, Result result, long now) {
-        // Standby HA managers ask for the master's lock in every round, and an append is announced by a write that fails.
+        // Standby HA managers ask for the master's lock in every round, and an append is announced by a write that
+        // fails.
         boolean isExpected = result.isOk() || operation instanceof Operation.SetMtime || result.errno() == Errno.EFBIG;
         if (isExpected && ROUTINE.matcher(operation.path().toString()).matches()) {
             due = Math.min(due, now + ROUTINE_GAP);

@@ -111,7 +111,8 @@ final class DivergenceDetector {
     }
 
     void comparisonRequested(boolean isMixed) {
-        // A member that differed in the last comparison has left. What was refused before it is needed until it returns.
+        // A member that differed in the last comparison has left. What was refused before it is needed until it
+        // returns.
         Set<Integer> present = machine.members().nodeIds();
         if (peers.stream().allMatch(peer -> present.contains(peer.nodeId()))) {
             agreed = compared;

@@ -53,14 +53,19 @@ public final class RefusedChanges {
         switch (operation) {
             case Operation.Write write -> {
                 // The other member may have the guest on another node, so that its VMID is taken here.
-                TreePath path = hasFile(tree, write.path(), stamp) ? write.path() : write.path().withSuffix(".refused");
+                TreePath path = hasFile(tree, write.path(), stamp)
+                        ? write.path()
+                        : write.path().withSuffix(".refused");
                 if (hasFile(tree, path, stamp)) {
                     tree.apply(new Operation.Write(path, write.offset(), write.data(), write.truncate()), stamp);
                 }
             }
             case Operation.Rename rename when tree.find(rename.path()) == null -> {}
             default -> {
-                makeDirectory(tree, (operation instanceof Operation.Rename rename ? rename.to() : operation.path()).parent(), stamp);
+                makeDirectory(
+                        tree,
+                        (operation instanceof Operation.Rename rename ? rename.to() : operation.path()).parent(),
+                        stamp);
                 tree.apply(operation, stamp);
             }
         }

@@ -2,8 +2,6 @@ package org.quorate.clusterfs.tree;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.quorate.base.log.Level;
-import org.quorate.clusterfs.log.Domain;
 
 /** Performs a rename with the checks of spec 60 §2.4.2, in their order. */
 final class RenameExecutor {

@@ -54,13 +54,15 @@ class DivergedMemberTest extends SteppedGroupTestBase {
         }
         send(new Operation.Create(TreePath.of("nodes/a/lxc/100.conf")));
         group.deliverAll();
-        proxmox.tree.apply(new Operation.Rename(TreePath.of("nodes/a/lxc/100.conf"), TreePath.of("nodes/b/lxc/100.conf")), STAMP);
+        proxmox.tree.apply(
+                new Operation.Rename(TreePath.of("nodes/a/lxc/100.conf"), TreePath.of("nodes/b/lxc/100.conf")), STAMP);
         send(write("nodes/b/lxc/100.conf", "edited"));
         group.deliverAll();
 
         leaveAndReturn(5);
 
-        assertThat(content(a.keptTrees.getFirst(), "nodes/b/lxc/100.conf.refused")).isEqualTo("edited");
+        assertThat(content(a.keptTrees.getFirst(), "nodes/b/lxc/100.conf.refused"))
+                .isEqualTo("edited");
     }
 
     /** The winner's entries alone would show a node that is merely behind. */
@@ -73,7 +75,8 @@ class DivergedMemberTest extends SteppedGroupTestBase {
         leaveAndReturn(0);
 
         assertThat(SteppedFakeGroup.files(a, b, c, proxmox)).isEmpty();
-        assertThat(List.of(a, b, c)).allSatisfy(member -> assertThat(member.kept).hasSize(1));
+        assertThat(List.of(a, b, c))
+                .allSatisfy(member -> assertThat(member.kept).hasSize(1));
     }
 
     @Test
@@ -113,7 +116,9 @@ class DivergedMemberTest extends SteppedGroupTestBase {
         a.resume();
         group.pass(10);
 
-        assertThat(proxmox.lines).anyMatch(line -> line.startsWith("skip verification")).noneMatch(line -> line.contains("wrong checksum"));
+        assertThat(proxmox.lines)
+                .anyMatch(line -> line.startsWith("skip verification"))
+                .noneMatch(line -> line.contains("wrong checksum"));
     }
 
     /** Release 1.1.1 has a commit log too, and removes the target. */
@@ -122,8 +127,7 @@ class DivergedMemberTest extends SteppedGroupTestBase {
         group.leave(proxmox);
         group.deliverAll();
         for (Operation change : List.of(
-                new Operation.MakeDirectory(TreePath.of("from")),
-                new Operation.MakeDirectory(TreePath.of("to")))) {
+                new Operation.MakeDirectory(TreePath.of("from")), new Operation.MakeDirectory(TreePath.of("to")))) {
             a.writing.change(change, results::add);
         }
         group.deliverAll();
@@ -150,7 +154,8 @@ class DivergedMemberTest extends SteppedGroupTestBase {
     }
 
     private void send(Operation operation) {
-        proxmox.groupReplicator.send(TreeOperationCodec.subtype(operation), TreeOperationCodec.encode(operation), group.now(), results::add);
+        proxmox.groupReplicator.send(
+                TreeOperationCodec.subtype(operation), TreeOperationCodec.encode(operation), group.now(), results::add);
     }
 
     private static Operation write(String path, String text) {

@@ -53,10 +53,12 @@ class DivergenceTest {
     void aMemberThatWritesOtherBytesIsFoundUnderSteadyWrites(String kinds, int odd) throws ScenarioSyntaxException {
         start(kinds);
         change(1, new Operation.Create(TreePath.of("odd")), new Operation.Create(TreePath.of("steady")));
-        quirk = (node, operation) -> node == odd && operation.path().equals(TreePath.of("odd")) ? write("odd", "other") : operation;
+        quirk = (node, operation) ->
+                node == odd && operation.path().equals(TreePath.of("odd")) ? write("odd", "other") : operation;
         // The change follows a comparison at once, so that it waits longest.
         lines.clear();
-        assertThat(cluster.runUntil(() -> count("verification successful") > 0, 10_000)).isTrue();
+        assertThat(cluster.runUntil(() -> count("verification successful") > 0, 10_000))
+                .isTrue();
 
         change(1, write("odd", "usual"));
         for (int i = 0; i < 19 && count("wrong checksum") == 0; i++) {
@@ -104,7 +106,9 @@ class DivergenceTest {
         process(r).request(List.of(new Operation.Delete(DEAD)), _ -> {});
         cluster.runFor(1000);
         quirk = (_, operation) -> operation;
-        assertThat(count("starting data syncronisation")).as("an exchange at once").isPositive();
+        assertThat(count("starting data syncronisation"))
+                .as("an exchange at once")
+                .isPositive();
         assertAgreement();
 
         if (process(r).tree().find(ALIVE) == null) {
@@ -117,7 +121,8 @@ class DivergenceTest {
 
         assertAgreement();
         assertThat(process(q).tree().guests().guests())
-                .extracting(guest -> guest.vmid() + " " + guest.node() + " " + new String(process(q).tree().configurationOf(guest), UTF_8))
+                .extracting(guest -> guest.vmid() + " " + guest.node() + " "
+                        + new String(process(q).tree().configurationOf(guest), UTF_8))
                 .containsExactly("100 n1 edited", "101 n1 new");
         assertThat(count("have diverged") > 0).isEqualTo(isOld);
     }
@@ -127,7 +132,10 @@ class DivergenceTest {
     @CsvSource({"nodes/n1/lrm_status, 4, 5", "storage.cfg, 80, 100"})
     void tenMinutesOfWritesCauseFewComparisons(String path, int least, int most) throws ScenarioSyntaxException {
         start("rqq");
-        change(1, new Operation.MakeDirectory(TreePath.of("nodes")), new Operation.MakeDirectory(TreePath.of("nodes/n1")));
+        change(
+                1,
+                new Operation.MakeDirectory(TreePath.of("nodes")),
+                new Operation.MakeDirectory(TreePath.of("nodes/n1")));
         change(1, new Operation.Create(TreePath.of(path)));
         cluster.runFor(10_000);
         lines.clear();
@@ -137,7 +145,8 @@ class DivergenceTest {
             cluster.runFor(1000);
         }
 
-        assertThat(lines.stream().filter(line -> line.startsWith("1 "))).hasSizeBetween(least, most)
+        assertThat(lines.stream().filter(line -> line.startsWith("1 ")))
+                .hasSizeBetween(least, most)
                 .containsOnly("1 data verification successful");
     }
 
@@ -165,8 +174,12 @@ class DivergenceTest {
                     }
                     return method.invoke(files, arguments);
                 });
-        cluster = ScenarioParser.parse("nodes " + kinds.length() + "\nduration 1s").setup().plan().build(1, observer);
-        files = new FileSystemSimulation(cluster, 0, false, (int node, Level _, String text) -> lines.add(node + " " + text));
+        cluster = ScenarioParser.parse("nodes " + kinds.length() + "\nduration 1s")
+                .setup()
+                .plan()
+                .build(1, observer);
+        files = new FileSystemSimulation(
+                cluster, 0, false, (int node, Level _, String text) -> lines.add(node + " " + text));
         cluster.startAll();
         cluster.runFor(5000);
         nodes().forEach(node -> files.machine(node).restart(kinds.charAt(node - 1) == 'q'));
@@ -179,9 +192,15 @@ class DivergenceTest {
         if (!(PmxcfsMessage.decode(bytes).orThrow() instanceof PmxcfsMessage.Normal message)) {
             return bytes;
         }
-        Operation applied = quirk.apply(node, TreeOperationCodec.decode(message.subtype(), message.body()).orThrow());
+        Operation applied = quirk.apply(
+                node,
+                TreeOperationCodec.decode(message.subtype(), message.body()).orThrow());
         return new PmxcfsMessage.Normal(
-                        TreeOperationCodec.subtype(applied), 1, message.time(), message.count(), TreeOperationCodec.encode(applied))
+                        TreeOperationCodec.subtype(applied),
+                        1,
+                        message.time(),
+                        message.count(),
+                        TreeOperationCodec.encode(applied))
                 .encode();
     }
 
@@ -190,11 +209,13 @@ class DivergenceTest {
         Entry target = requireNonNull(tree.find(path));
         byte[] all = tree.index().encode();
         int at = 32 + 40 * tree.entries().indexOf(target);
-        List<Entry> rest = tree.entries().stream().filter(entry -> !entry.equals(target)).toList();
+        List<Entry> rest =
+                tree.entries().stream().filter(entry -> !entry.equals(target)).toList();
         ByteBuffer without = ByteBuffer.allocate(all.length - 40).order(ByteOrder.LITTLE_ENDIAN);
         without.put(all, 0, at).put(all, at + 40, all.length - at - 40);
         without.putLong(8, rest.getLast().inode()).putInt(24, rest.size()).putInt(28, all.length - 40);
-        assertThat(tree.commitUpdates(tree.index(), TreeIndex.decode(without.array()), List.of(), 0)).isTrue();
+        assertThat(tree.commitUpdates(tree.index(), TreeIndex.decode(without.array()), List.of(), 0))
+                .isTrue();
     }
 
     private static Operation write(String path, String text) {
@@ -213,7 +234,9 @@ class DivergenceTest {
         nodes().forEach(node -> {
             assertThat(process(node).mode()).isEqualTo(SyncMode.SYNCED);
             assertThat(process(node).members()).hasSize(layout.length());
-            assertThat(process(node).tree().checksum()).as(() -> String.join("\n", lines)).isEqualTo(process(1).tree().checksum());
+            assertThat(process(node).tree().checksum())
+                    .as(() -> String.join("\n", lines))
+                    .isEqualTo(process(1).tree().checksum());
         });
     }
 

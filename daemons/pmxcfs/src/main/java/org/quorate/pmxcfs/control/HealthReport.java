@@ -2,7 +2,7 @@ package org.quorate.pmxcfs.control;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.List;
+import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -45,6 +45,9 @@ final class HealthReport {
         view.status()
                 .value(view.status().node(), "corosync-conf")
                 .ifPresent(verdict -> lines.put("verdict", new String(verdict, UTF_8)));
+        lines.put(
+                "unknown-operations",
+                ids(view.status().unknownOperations().counts().keySet()));
         lines.put("hidden", hiddenEntries);
         return text(lines);
     }
@@ -78,7 +81,7 @@ final class HealthReport {
                 .collect(Collectors.joining());
     }
 
-    private static String ids(List<Integer> nodes) {
-        return nodes.stream().map(Integer::toUnsignedString).collect(Collectors.joining(" "));
+    private static String ids(Collection<Integer> ids) {
+        return ids.stream().map(Integer::toUnsignedString).collect(Collectors.joining(" "));
     }
 }

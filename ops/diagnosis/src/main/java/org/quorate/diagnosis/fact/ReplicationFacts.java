@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param refusedVersion the config_version of the corosync.conf that this node has refused or rolled back; otherwise 0
  * @param refusal the reason for that
  * @param newerFilesOn the absent nodes for which writes wait, because they may have newer files
+ * @param unknownOperations the numbers of the IPC operations that local programs have asked for in vain since it started
  */
 public record ReplicationFacts(
         String mode,
@@ -29,7 +30,8 @@ public record ReplicationFacts(
         @Nullable Boolean waitsForCorosync,
         long refusedVersion,
         String refusal,
-        List<Long> newerFilesOn) {
+        List<Long> newerFilesOn,
+        List<Long> unknownOperations) {
 
     public static final String SYNCED = "SYNCED";
 

@@ -39,7 +39,8 @@ final class ServiceSentences {
             case CHANGES_LOST ->
                 failure("The cluster's files replaced changes that only " + where + " had. They are saved in " + text
                         + ", and 'quorate fs conflicts' lists them");
-            case DIVERGED -> failure(who + " found that the files of " + names.apply(event.node()) + " had diverged from its own");
+            case DIVERGED ->
+                failure(who + " found that the files of " + names.apply(event.node()) + " had diverged from its own");
             case CONF_INSTALLED -> change(who + " installed version " + event.amount() + " of corosync.conf");
             case CONF_REFUSED ->
                 warning(who + " rejected a new configuration: " + text.replaceFirst(" \\(to fix: .*", ""));

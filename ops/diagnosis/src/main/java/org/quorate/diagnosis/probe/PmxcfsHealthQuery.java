@@ -69,13 +69,14 @@ final class PmxcfsHealthQuery {
                         1000 * number(values.getOrDefault("unchanged", "")),
                         1000 * number(values.getOrDefault("stalled", "")),
                         values.getOrDefault("reason", ""),
-                        nodes(values.getOrDefault("awaited", "")),
+                        numbers(values.getOrDefault("awaited", "")),
                         Optional.ofNullable(values.get("waits-for-corosync"))
                                 .map(Boolean::valueOf)
                                 .orElse(null),
                         isRefused ? number(refusal.group(1)) : 0,
                         isRefused ? refusal.group(2) : "",
-                        nodes(values.getOrDefault("newer-files-on", ""))),
+                        numbers(values.getOrDefault("newer-files-on", "")),
+                        numbers(values.getOrDefault("unknown-operations", ""))),
                 values.getOrDefault("hidden", ""));
     }
 
@@ -83,10 +84,10 @@ final class PmxcfsHealthQuery {
         return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
     }
 
-    private static List<Long> nodes(String ids) {
-        return Stream.of(ids.split(" "))
-                .map(PmxcfsHealthQuery::number)
-                .filter(id -> id != 0)
+    private static List<Long> numbers(String words) {
+        return Stream.of(words.split(" "))
+                .filter(word -> word.matches("\\d{1,18}"))
+                .map(Long::valueOf)
                 .distinct()
                 .toList();
     }

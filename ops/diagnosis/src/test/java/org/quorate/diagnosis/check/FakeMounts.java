@@ -63,6 +63,7 @@ public final class FakeMounts {
                                     false,
                                     0,
                                     "",
+                                    List.of(),
                                     List.of()))
                     .set(
                             id,

@@ -10,10 +10,21 @@ class PmxcfsHealthQueryTest {
     @Test
     void onlyAnObjectionIsARefusal() {
         assertThat(PmxcfsHealthQuery.parse(
-                                "awaited 2 3\nnewer-files-on 3\nlater x\nmode START_SYNC\nstalled 12\nverdict 7 0badf00d refused no key\nversion 9\n")
+                                "awaited 2 3\nnewer-files-on 3\nlater x\nmode START_SYNC\nstalled 12\nverdict 7 0badf00d refused no key\nversion 9\nunknown-operations 0 14\n")
                         .replication())
                 .isEqualTo(new ReplicationFacts(
-                        "START_SYNC", 9, "", 0, 12_000, "", List.of(2L, 3L), null, 7, "no key", List.of(3L)));
+                        "START_SYNC",
+                        9,
+                        "",
+                        0,
+                        12_000,
+                        "",
+                        List.of(2L, 3L),
+                        null,
+                        7,
+                        "no key",
+                        List.of(3L),
+                        List.of(0L, 14L)));
         assertThat(PmxcfsHealthQuery.parse("verdict 7 0badf00d kept\n")
                         .replication()
                         .refusedVersion())

@@ -15,9 +15,9 @@ public final class LostChangesCheck extends HealthCheck {
     public LostChangesCheck() {
         super("QR-FS-003", DoctorCheckStage.PAST, "A node lost changes to /etc/pve at a merge", """
                 The node had changes that the cluster lacked, for example from local mode or a split brain, and the
-                cluster's files replaced its own. The node kept a copy of its files. 'quorate fs conflicts' lists
-                the differences and restores them. The warning stays until 'quorate fs conflicts --discard' deletes
-                the copy.
+                cluster's files replaced its own. Or it had refused changes that a Proxmox node applied and then lost
+                (QR-FS-013). The node kept a copy. 'quorate fs conflicts' lists the differences and restores them. The
+                warning stays until 'quorate fs conflicts --discard' deletes the copy.
                 """);
     }
 

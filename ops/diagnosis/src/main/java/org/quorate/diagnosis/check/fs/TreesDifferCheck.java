@@ -22,7 +22,7 @@ public final class TreesDifferCheck extends HealthCheck {
         super("QR-FS-007", DoctorCheckStage.SYMPTOM, "Nodes have different files in /etc/pve", """
                 Every change raises the version of /etc/pve, and nodes with the same version have the same checksum. Here a node has
                 another checksum at the same version, or has stayed at a lower version while nothing changed for 15 seconds. Checksums
-                are compared only up to 2 MiB and 5000 entries; pmxcfs itself compares them at any size once an hour.
+                are compared only up to 2 MiB and 5000 entries; pmxcfs itself compares them at any size, at least once an hour.
                 """);
     }
 
