@@ -45,6 +45,7 @@ class ClusterFileSystemTest extends InteropTest {
                 cluster.form();
                 files.forEach(each -> each.start(CONF));
                 files.forEach(each -> awaitWritable(each, files));
+                String id = allHaveOneProtectedId(files);
                 writesAreSeenEverywhere(files);
                 statusIsKnownEverywhere(files);
                 aKilledProcessKeepsWhatWasAcknowledged(files);
@@ -57,6 +58,7 @@ class ClusterFileSystemTest extends InteropTest {
                 aLockIsTakenOnce(files);
                 aNewConfigurationComesToTheMachines(files);
                 aMinorityOnlyReads(cluster, files);
+                assertThat(files).allMatch(each -> holds(each.path("cluster-id"), id));
                 stopAndCompare(files);
             } finally {
                 files.forEach(PmxcfsNode::close);
@@ -70,6 +72,19 @@ class ClusterFileSystemTest extends InteropTest {
 
     private static void awaitWritable(PmxcfsNode node, List<PmxcfsNode> files) {
         await(node + " to be writable", files, node::isWritable);
+    }
+
+    private static String allHaveOneProtectedId(List<PmxcfsNode> files) throws IOException {
+        Path first = files.getFirst().path("cluster-id");
+        await("node 1 to generate the cluster ID", files, () -> first.toFile().length() > 0);
+        String id = Files.readString(first);
+        assertThat(id).matches("[a-z2-7]{20}\n");
+        assertThat(files.getFirst().log()).containsOnlyOnce("generating cluster ID " + id);
+        for (PmxcfsNode each : files) {
+            await(each + " to have the ID", files, () -> holds(each.path("cluster-id"), id));
+            assertThatThrownBy(() -> Files.delete(each.path("cluster-id"))).isInstanceOf(AccessDeniedException.class);
+        }
+        return id;
     }
 
     private static void writesAreSeenEverywhere(List<PmxcfsNode> files) throws IOException {

@@ -3,6 +3,7 @@ package org.quorate.clusterfs.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.clusterfs.tree.TreeIndex;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.TreeStore;
 
@@ -344,6 +346,31 @@ class GroupReplicatorTest {
                     .anyMatch(line -> line.startsWith(
                             "crit: this node's database belongs to another cluster and has nothing in common"))
                     .doesNotContain("kin");
+        }
+    }
+
+    /** pmxcfs 9.1.17 leaves its group on each of these, so no Quorate node may send one. */
+    @Test
+    void anEmptyOrMalformedIndexMakesAMemberLeaveWithItsTreeUnchanged() throws Exception {
+        byte[] valid = newerTree().index().encode();
+        byte[] noEntries = Arrays.copyOf(valid, 32);
+        noEntries[24] = 0;
+        noEntries[28] = 32;
+        byte[] wrongCount = valid.clone();
+        wrongCount[24]++;
+        for (byte[] state : List.of(new byte[0], noEntries, wrongCount, Arrays.copyOf(valid, valid.length - 1))) {
+            ScriptedMember node = new ScriptedMember();
+            TreeIndex own = node.tree.index();
+            assertThat(TreeIndex.fault(own.encode())).isNull();
+            assertThat(TreeIndex.fault(own.demoted().encode())).isNull();
+            SyncEpoch epoch = new SyncEpoch(1, 3000, node.first);
+            node.groupReplicator.configurationChanged(List.of(node.first, node.second), true, node.clockReading);
+            node.deliver(node.first, PmxcfsMessage.SYNC_START, epoch, new byte[0]);
+            node.deliver(node.first, PmxcfsMessage.STATE, epoch, state);
+            node.groupReplicator.deliver(node.second, node.sent.getFirst(), node.clockReading);
+            assertThat(node.groupReplicator.mode()).isEqualTo(SyncMode.LEAVE);
+            assertThat(node.lines).anyMatch(line -> line.contains("memdb index"));
+            assertThat(node.tree.index()).isEqualTo(own);
         }
     }
 

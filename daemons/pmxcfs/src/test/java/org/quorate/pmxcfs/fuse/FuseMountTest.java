@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -279,6 +280,21 @@ class FuseMountTest {
                     }
                 }
             }
+        }
+    }
+
+    /** The HA manager and the API read the metrics from the mount. */
+    @Test
+    void aGeneratedFileMayExceedTheLimitOfStoredOnes() throws Exception {
+        try (MountedTree mounted = MountedTree.local(place, "n", GROUP)) {
+            String sample = "1234567890:".repeat(17);
+            for (int vmid = 100; vmid < 7100; vmid++) {
+                byte[] value = (sample + '\0').getBytes(StandardCharsets.US_ASCII);
+                assertThat(mounted.files().service().setKey("rrd/pve-vm-9.0/" + vmid, value))
+                        .isTrue();
+            }
+            assertThat(Files.size(place.resolve(".rrd"))).isGreaterThan(1 << 20);
+            assertThat(Files.readAllLines(place.resolve(".rrd"))).hasSize(7000).allMatch(line -> line.endsWith(sample));
         }
     }
 
