@@ -57,6 +57,11 @@ public enum HaPolicy {
         return this == SAFE;
     }
 
+    /** Returns whether a master goes on with all else if it meets a state or a mode that it does not know. */
+    public boolean toleratesUnknownStates() {
+        return this == SAFE;
+    }
+
     /** Returns whether a queued job is dropped as soon as its service is ignored or removed. */
     public boolean skipsRemovedServices() {
         return this == SAFE;

@@ -2,6 +2,7 @@ package org.quorate.ha.config;
 
 import static org.quorate.ha.HaException.require;
 
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -149,15 +150,13 @@ public record DatacenterConfig(Map<String, String> values, Set<String> damaged) 
                 .collect(Collectors.joining());
     }
 
-    /** Returns the settings. A threshold or margin of 1 or more is in percent, as Proxmox's interface writes it. */
     public HaSettings settings() {
         Map<String, String> all = new HashMap<>();
         values.forEach((key, value) -> all.putAll(HA_KEYS.contains(key) ? properties(key, value) : Map.of()));
+        // The file has these two in percent.
         for (String key : List.of("ha-auto-rebalance-threshold", "ha-auto-rebalance-margin")) {
             all.computeIfPresent(
-                    key,
-                    (_, value) ->
-                            Double.parseDouble(value) < 1 ? value : String.valueOf(Double.parseDouble(value) / 100));
+                    key, (_, value) -> new BigDecimal(value).movePointLeft(2).toPlainString());
         }
         return HaSettings.of(all);
     }

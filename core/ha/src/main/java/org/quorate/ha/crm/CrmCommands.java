@@ -3,19 +3,22 @@ package org.quorate.ha.crm;
 import static java.util.Objects.requireNonNull;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.ha.placement.MoveBlocker;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.MoveCommand;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 
 /** Carries out the lines of crm_commands (spec 75 §4.1). */
 final class CrmCommands {
-    private static final Pattern MOVE = Pattern.compile("(migrate|relocate)\\s+(\\S+)\\s+(\\S+)");
     private static final Pattern STOP = Pattern.compile("stop\\s+(\\S+)\\s+(\\S+)");
     private static final Pattern RESTART = Pattern.compile("restart\\s+(\\S+)");
     private static final Pattern CLEANUP = Pattern.compile("cleanup\\s+(\\S+)");
@@ -33,10 +36,11 @@ final class CrmCommands {
     }
 
     void execute(String line) {
-        Matcher command = MOVE.matcher(line);
-        if (command.matches()) {
-            move(line, command.group(1), command.group(2), command.group(3));
-        } else if (command.usePattern(STOP).matches()) {
+        Optional<MoveCommand> move = MoveCommand.parse(line);
+        Matcher command = STOP.matcher(line);
+        if (move.isPresent()) {
+            move(move.get());
+        } else if (command.matches()) {
             List<String> stop = List.of("stop", command.group(2));
             find(line, command.group(1)).ifPresent(entry -> {
                 log.info("got crm command: " + line);
@@ -47,13 +51,14 @@ final class CrmCommands {
         } else if (command.usePattern(CLEANUP).matches()) {
             find(line, command.group(1)).ifPresent(entry -> cleanUp(line, command.group(1), entry));
         } else if (command.usePattern(MAINTENANCE).matches()) {
-            maintenance(line, command.group(1).equals("en"), command.group(2));
+            maintenance(command.group(1).equals("en"), command.group(2));
         } else if (command.usePattern(DISARM).matches()) {
             new Disarming(round).disarm(line, command.group(1));
         } else if (line.equals("arm-ha")) {
             new Disarming(round).arm(line);
         } else {
             log.error("unable to parse crm command: " + line);
+            round.noteNotUnderstood("the command '" + line + "'", "it was not carried out");
         }
     }
 
@@ -105,52 +110,87 @@ final class CrmCommands {
         }
     }
 
-    private void move(String line, String task, String sid, String target) {
+    private void move(MoveCommand move) {
+        String line = move.describe();
+        String sid = move.sid();
+        String target = move.node();
         find(line, sid).ifPresent(entry -> {
             if (!status.isOnline(target)) {
                 log.error("crm command error - node not online: " + line);
             } else if (entry.node.equals(target)) {
-                log.info("ignore crm command - service already on target node: " + line);
+                log.info("ignore crm command '" + line + "' - service already on node '" + target + "'");
             } else if (round.reports.isExcluded(target)) {
                 log.error("crm command error - a fence agent is still switching the node off: " + line);
             } else if (!round.reports.canHost(sid, target)) {
                 log.error("crm command error - the LRM of the node is not ready to run the service: " + line);
             } else {
-                requestMove(line, task, sid, target);
+                requestMove(move);
             }
         });
     }
 
-    /** Gives the command to the service and its positive partners, unless one cannot move or a negative partner is in the way. */
-    void requestMove(String line, String task, String sid, String target) {
+    /** Gives the command to the service and its positive partners, unless one cannot move or a rule is in the way. */
+    void requestMove(MoveCommand move) {
+        String line = move.describe();
+        String sid = move.sid();
+        String target = move.node();
         if (round.hasPinnedPartner(sid)) {
             log.error("crm command error - a service that would move along has a damaged section: " + line);
             return;
         }
-        for (String partner : round.selector.rules().negativePartners(sid)) {
-            ServiceEntry other = status.services.get(partner);
-            if (other != null && other.staysOn(target)) {
-                log.error("crm command '" + line + "' error - service '" + partner + "' on node '" + target
-                        + "' in negative affinity with service '" + sid + "'");
-                return;
-            }
+        List<MoveBlocker> blockers = MoveBlocker.of(
+                status,
+                round.selector.rules(),
+                sid,
+                target,
+                round.resource(sid).failback(),
+                node -> round.selector.canHost().test(sid, node));
+        for (MoveBlocker blocker : blockers) {
+            log.error("crm command '" + line + "' error - service '" + blocker.sid()
+                    + (blocker.isNodeAffinity()
+                            ? "' is not allowed on node '" + target + "'"
+                            : "' on node '" + target + "' in negative affinity with service '" + sid + "'"));
+        }
+        if (!blockers.isEmpty()) {
+            return;
         }
         log.info("got crm command: " + line);
-        requireNonNull(status.services.get(sid)).command = List.of(task, target);
+        // Proxmox's own tools leave the options out if a node is too old for them, so a migration is valid without
+        // them. A refusal would
+        // break the web interface's button as soon as that sends a new option by default.
+        move.options().forEach((name, value) -> {
+            if (!round.env.view().hasMigrationOption(sid, name, value)) {
+                String text =
+                        "the option '" + name + "=" + value + "' of '" + move.task() + " " + sid + " " + target + "'";
+                log.warn("ignoring " + text);
+                round.noteNotUnderstood(text, "the migration was ordered without it");
+            }
+        });
+        requireNonNull(status.services.get(sid)).command = commandFor(sid, move);
         for (String partner : round.selector.rules().positivePartners(sid)) {
             ServiceEntry other = status.services.get(partner);
             if (other != null
                     && !other.node.equals(target)
                     && !target.equals(other.target)
                     && round.reports.canHost(partner, target)) {
-                log.info("crm command '" + line + "' - " + task + " service '" + partner + "' to node '" + target
+                log.info("crm command '" + line + "' - " + move.task() + " service '" + partner + "' to node '" + target
                         + "' (service '" + partner + "' in positive affinity with service '" + sid + "')");
-                other.command = List.of(task, target);
+                other.command = commandFor(partner, move);
             }
         }
     }
 
-    private void maintenance(String line, boolean enable, String node) {
+    /** Returns the command with those of its options that this service has. */
+    private List<String> commandFor(String sid, MoveCommand move) {
+        Map<String, String> options = new TreeMap<>(move.options());
+        options.entrySet().removeIf(each -> !round.env.view().hasMigrationOption(sid, each.getKey(), each.getValue()));
+        return options.isEmpty()
+                ? List.of(move.task(), move.node())
+                : List.of(move.task(), move.node(), MoveCommand.formatOptions(options));
+    }
+
+    private void maintenance(boolean enable, String node) {
+        String ignoring = "ignoring maintenance mode request for node '" + node + "' - ";
         NodeState state = status.stateOf(node);
         if (!enable) {
             if (state != NodeState.MAINTENANCE) {
@@ -158,13 +198,16 @@ final class CrmCommands {
             }
             status.maintenanceRequests.put(node, false);
         } else if (status.disarm != null) {
-            log.warn("ignoring maintenance command for node " + node + " - HA stack is disarmed");
-        } else if (state == NodeState.ONLINE) {
+            log.warn(ignoring + "HA stack is disarmed");
+        } else if (state == NodeState.MAINTENANCE && status.isMaintenanceRequested(node)) {
+            log.info(ignoring + "node is already in maintenance state");
+        } else if (state == NodeState.ONLINE || state == NodeState.MAINTENANCE) {
+            // A node is also in maintenance while it shuts down with the policy migrate. Without the request, its
+            // services would
+            // return after its boot.
             status.maintenanceRequests.put(node, true);
-        } else if (state == NodeState.MAINTENANCE) {
-            log.info("ignoring crm command - node " + node + " is already in maintenance state");
         } else {
-            log.error("crm command error - node not online: " + line);
+            log.error(ignoring + "node is not online");
         }
     }
 }

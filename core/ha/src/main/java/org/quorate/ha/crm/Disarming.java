@@ -1,6 +1,7 @@
 package org.quorate.ha.crm;
 
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.base.log.Level;
@@ -100,10 +101,13 @@ final class Disarming {
         return deferring;
     }
 
-    /** Suspends all services, and returns whether all LRMs have released their watchdogs. */
-    boolean advance(Disarm disarm) {
+    /** Suspends all services but these. Their LRMs release their watchdogs without waiting for the others. */
+    void suspend(Disarm disarm, Set<String> deferring) {
         status.services.values().removeIf(entry -> entry.runState == RunState.PROBING);
         status.services.forEach((sid, entry) -> {
+            if (deferring.contains(sid)) {
+                return;
+            }
             if (disarm.ignoresServices()) {
                 strip(entry);
                 entry.runState = RunState.UNKNOWN;
@@ -114,10 +118,14 @@ final class Disarming {
                 entry.uid = Round.newUid(round.env);
             }
         });
+    }
+
+    /** Returns whether all LRMs have released their watchdogs. */
+    boolean complete(Disarm disarm) {
         boolean allReleased = status.nodes.keySet().stream().allMatch(this::hasReleased);
         if (allReleased && !disarm.complete()) {
             log.info("all LRMs disarmed, HA stack is now fully disarmed");
-            status.disarm = new Disarm(disarm.mode(), true);
+            status.disarm = new Disarm(disarm.mode(), true, disarm.unknownMembers());
         }
         return allReleased || disarm.complete();
     }

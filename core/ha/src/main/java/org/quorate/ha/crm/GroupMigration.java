@@ -1,10 +1,7 @@
 package org.quorate.ha.crm;
 
-import java.util.Arrays;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.quorate.ha.HaException;
+import org.quorate.ha.PveManagerVersion;
 import org.quorate.ha.config.Groups;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaLog;
@@ -18,7 +15,6 @@ import org.quorate.ha.status.NodeState;
 final class GroupMigration {
     private static final int RETRY_ROUNDS = 6;
     private static final String FIRST_VERSION = "9.0.0~16";
-    private static final Pattern VERSION = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})[.-](\\d{1,9})(?:~(\\d{1,9}))?");
 
     private final HaEnvironment env;
     private final ManagerStatus status;
@@ -73,18 +69,8 @@ final class GroupMigration {
                 .orElseThrow(() -> new HaException("could not retrieve version from node '" + node + "'"));
         progress("node '" + node + "' has version '" + version + "'");
         require(
-                Arrays.compare(numbers(version), numbers(FIRST_VERSION)) >= 0,
+                !PveManagerVersion.isBelow(version, FIRST_VERSION),
                 "node '" + node + "' needs at least pve-manager version '" + FIRST_VERSION + "'");
-    }
-
-    /** Returns the parts of a version. A release is above all its previews, and a malformed version below everything. */
-    private static int[] numbers(String version) {
-        Matcher parts = VERSION.matcher(version);
-        return !parts.lookingAt()
-                ? new int[0]
-                : IntStream.rangeClosed(1, 4)
-                        .map(i -> parts.group(i) == null ? Integer.MAX_VALUE : Integer.parseInt(parts.group(i)))
-                        .toArray();
     }
 
     private void progress(String message) {

@@ -97,6 +97,11 @@ final class Master {
         // Until this master's first write, others read its predecessor's word, and may replace it without waiting.
         isReplaceable = status.isMasterReplaceable() && leases.isPossible();
         status.fencing = null;
+        status.unknownRequests.forEach((node, requests) -> requests.keySet()
+                .forEach(name -> status.noteNotUnderstood(
+                        env.clock().epochSeconds(),
+                        "the request '" + name + "' for node " + node,
+                        "it has no effect")));
         reports = new LrmReports(env);
         watch = new ReportWatch(env, status, reports);
         devices = new FenceDeviceMonitor(env, status, leases);
@@ -247,6 +252,10 @@ final class Master {
     private boolean manage(Round round, long renewedAtMillis, boolean isGuarded) {
         noteUnprotectedServices(round);
         power.collectLateCalls();
+        status.imbalance = Balancer.imbalance(round.selector.usage());
+        status.notUnderstood = status.notUnderstood.stream()
+                .filter(each -> !each.hasExpired(env.clock().epochSeconds()))
+                .toList();
         CrmCommands commands = new CrmCommands(round);
         // A command can arm HA and so assign services. Without a watchdog or a lease, it waits for the round that has
         // opened one.
@@ -262,19 +271,22 @@ final class Master {
             balance(round, commands);
             unprobed = UnitAdoption.adopt(round, this::isConfirmedOff);
             settle(round, status.services.keySet(), renewedAtMillis);
-        } else {
+        } else if (disarm.ignoresServices() || disarm.mode().equals("freeze")) {
             Disarming disarming = new Disarming(round);
-            SortedSet<String> deferring = disarming.deferringServices();
             // A service that is frozen in the middle of a recovery or a move would be left on a node that may not be
             // its own.
-            if (!deferring.isEmpty()) {
-                settle(round, deferring, renewedAtMillis);
-            } else if (disarm.ignoresServices() || disarm.mode().equals("freeze")) {
-                fullyDisarmed = disarming.advance(disarm);
+            SortedSet<String> deferring = disarming.deferringServices();
+            disarming.suspend(disarm, deferring);
+            if (deferring.isEmpty()) {
+                fullyDisarmed = disarming.complete(disarm);
             } else {
-                env.log().error("unknown disarm-mode '" + disarm.mode() + "', ignoring");
-                return false;
+                settle(round, deferring, renewedAtMillis);
             }
+        } else {
+            env.log().error("unknown disarm-mode '" + disarm.mode() + "', ignoring");
+            round.noteNotUnderstood(
+                    "the disarm mode '" + disarm.mode() + "'", "no service is managed until HA is armed");
+            return env.policy().toleratesUnknownStates();
         }
         return true;
     }
@@ -292,8 +304,7 @@ final class Master {
                         sid -> round.resource(sid).autoRebalance()
                                 && !namedByDamagedRules.contains(sid)
                                 && !round.isHeldBack(sid))
-                .ifPresent(move -> commands.requestMove(
-                        move.task() + " " + move.sid() + " " + move.target(), move.task(), move.sid(), move.target()));
+                .ifPresent(commands::requestMove);
     }
 
     /**

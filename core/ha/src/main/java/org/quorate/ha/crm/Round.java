@@ -1,6 +1,7 @@
 package org.quorate.ha.crm;
 
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.MoveCommand;
 import org.quorate.ha.status.RunState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
@@ -177,7 +179,21 @@ final class Round {
     }
 
     void move(String sid, ServiceEntry entry, ServiceState state, String target, String reason) {
-        apply(sid, entry, state, "node = " + entry.node + ", target = " + target, () -> entry.target = target);
+        move(sid, entry, state, target, Map.of(), reason);
+    }
+
+    void move(
+            String sid,
+            ServiceEntry entry,
+            ServiceState state,
+            String target,
+            Map<String, String> options,
+            String reason) {
+        String prefix = options.isEmpty() ? "" : "migrate-options = " + MoveCommand.formatOptions(options) + ", ";
+        apply(sid, entry, state, prefix + "node = " + entry.node + ", target = " + target, () -> {
+            entry.target = target;
+            entry.migrateOptions = options;
+        });
         env.event(
                 HaEvent.Kind.SERVICE_MOVING,
                 sid,
@@ -194,6 +210,11 @@ final class Round {
                 () -> entry.timeout = timeoutSeconds);
     }
 
+    /** Records for the operator what the master does not understand. Whoever has asked for it may have been told that it is under way. */
+    void noteNotUnderstood(String text, String outcome) {
+        status.noteNotUnderstood(env.clock().epochSeconds(), text, outcome);
+    }
+
     /** Logs the error, and puts the service into the state that only the operator ends. */
     void fail(String sid, ServiceEntry entry, String message) {
         log.error(message);
@@ -206,8 +227,9 @@ final class Round {
     }
 
     private void apply(String sid, ServiceEntry entry, ServiceState state, String parameters, Runnable setParameters) {
-        ServiceState former = entry.state;
+        String former = entry.stateWord();
         entry.clearParameters();
+        entry.unknownState = null;
         entry.state = state;
         // A result counts only under its uid. The success of an earlier order must not pass for that of this one, least
         // of all for a stop.
@@ -223,7 +245,7 @@ final class Round {
             entry.runState = RunState.LRM;
         }
         selector.usage().recount(sid, entry);
-        log.info("service '" + sid + "': state changed from '" + former.word() + "' to '" + state.word() + "'"
+        log.info("service '" + sid + "': state changed from '" + former + "' to '" + state.word() + "'"
                 + (parameters.isEmpty() ? "" : "  (" + parameters + ")"));
     }
 }

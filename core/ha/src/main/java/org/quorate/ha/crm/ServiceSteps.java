@@ -1,11 +1,14 @@
 package org.quorate.ha.crm;
 
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.placement.NodeSelector;
@@ -23,7 +26,7 @@ import org.quorate.ha.status.ServiceState;
 /** The state machine of a service (spec 75 §5). */
 final class ServiceSteps {
     /** The locks of guests that only an operation on the failed node can have left behind. */
-    private static final Set<String> LEFTOVER_LOCKS = Set.of(
+    private static final Set<String> LEFTOVER_LOCKS = new LinkedHashSet<>(List.of(
             "backup",
             "mounted",
             "migrate",
@@ -32,7 +35,7 @@ final class ServiceSteps {
             "snapshot",
             "snapshot-delete",
             "suspending",
-            "suspended");
+            "suspended"));
 
     private final Round round;
     private final HaLog log;
@@ -64,6 +67,16 @@ final class ServiceSteps {
     }
 
     private void run() {
+        if (entry.unknownState != null) {
+            // A later master has written the state, so the service may be running or moving. No step would be known to
+            // be safe.
+            String message = "unknown service state '" + entry.unknownState + "'";
+            HaException.require(round.env.policy().toleratesUnknownStates(), message);
+            round.noteNotUnderstood(
+                    "the state '" + entry.unknownState + "' of " + sid, "the service was put into the error state");
+            round.fail(sid, entry, message);
+            return;
+        }
         backoff.expire();
         List<Long> reported = round.reports.of(entry.node).guest(sid).hangs();
         if (!reported.isEmpty() || !entry.hangs.isEmpty()) {
@@ -256,6 +269,7 @@ final class ServiceSteps {
     private void consumeCommand(boolean running) {
         String task = entry.command.getFirst();
         String argument = entry.command.size() > 1 ? entry.command.get(1) : "";
+        Map<String, String> options = task.equals("migrate") ? entry.commandOptions() : Map.of();
         entry.command = List.of();
         String ignoring = "ignore service '" + sid + "' " + task + " request - ";
         if (task.equals("stop")) {
@@ -266,19 +280,19 @@ final class ServiceSteps {
             }
         } else if (!task.equals("migrate") && !task.equals("relocate")) {
             log.error("unknown command '" + task + "' for service '" + sid + "'");
+            round.noteNotUnderstood("the command '" + task + "' for " + sid, "it was not carried out");
         } else if (!round.status.isOnline(argument)) {
             log.error(ignoring + "node '" + argument + "' not online");
         } else if (argument.equals(entry.node)) {
             log.info(ignoring + "service already on node '" + argument + "'");
         } else {
-            if (running) {
-                log.info(task + " service '" + sid + "' to node '" + argument + "'");
-            }
+            log.info(task + " service '" + sid + "' to node '" + argument + "'");
             round.move(
                     sid,
                     entry,
                     task.equals("migrate") ? ServiceState.MIGRATE : ServiceState.RELOCATE,
                     argument,
+                    options,
                     "a command asked for it");
         }
     }

@@ -178,9 +178,7 @@ final class GuestOrder {
     /** Returns the job with the guest's own timeout, if it is an ordered stop. */
     Job withTimeout(Job job) {
         OptionalInt seconds = isOrderedStop(job) ? startupOf(job.sid()).downSeconds() : OptionalInt.empty();
-        return seconds.isEmpty()
-                ? job
-                : new Job(job.sid(), job.uid(), job.state(), null, Integer.toString(seconds.getAsInt()));
+        return seconds.isEmpty() ? job : Job.stop(job.sid(), Integer.toString(seconds.getAsInt()));
     }
 
     private GuestStartup startupOf(String sid) {

@@ -1,5 +1,6 @@
 package org.quorate.ha.lrm;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
@@ -14,13 +15,20 @@ record Job(
         String uid,
         ServiceState state,
         @Nullable String target,
-        @Nullable String timeout) {
+        @Nullable String timeout,
+        Map<String, String> options,
+        @Nullable String unknownState) {
     static Job of(String sid, ServiceEntry entry) {
-        return new Job(sid, entry.uid, entry.state, entry.target, entry.timeout);
+        return new Job(
+                sid, entry.uid, entry.state, entry.target, entry.timeout, entry.migrateOptions, entry.unknownState);
     }
 
     static Job stop(String sid) {
-        return new Job(sid, "", ServiceState.REQUEST_STOP, null, null);
+        return stop(sid, null);
+    }
+
+    static Job stop(String sid, @Nullable String timeout) {
+        return new Job(sid, "", ServiceState.REQUEST_STOP, null, timeout, Map.of(), null);
     }
 
     /** Returns whether the job can make the service run somewhere. */

@@ -65,6 +65,9 @@ public final class Lrm implements LrmDaemon {
     /** What the file said at the last look. */
     private StatusReader.Reading reading = new StatusReader.Reading(status, false);
 
+    /** What the previous LRM's status had, and this release does not know. */
+    private Map<String, String> unknownMembers = Map.of();
+
     private LrmState state = LrmState.WAIT_FOR_AGENT_LOCK;
     private LrmMode mode = LrmMode.ACTIVE;
     private long stateSinceMillis;
@@ -102,7 +105,8 @@ public final class Lrm implements LrmDaemon {
                 report,
                 queue.health().takeReport(),
                 LrmStatus.FEATURE_LEVEL,
-                queue.guests().reports());
+                queue.guests().reports(),
+                unknownMembers);
     }
 
     @Override
@@ -407,6 +411,7 @@ public final class Lrm implements LrmDaemon {
         }
         try {
             LrmStatus former = env.store().readLrmStatus(node);
+            unknownMembers = former.unknownMembers();
             boolean hasRebooted = former.guard() != null
                     && !former.guard().boot().equals(env.machine().bootId());
             if (!isDraining()
@@ -608,9 +613,16 @@ public final class Lrm implements LrmDaemon {
                 .count();
     }
 
-    /** Queues what the master asks for, but does not start again what was stopped for a shutdown. */
+    /**
+     * Queues what the master asks for, but does not start again what was stopped for a shutdown. While HA is being disarmed, the
+     * operator may already start and stop guests by hand, so only the moves are finished.
+     */
     private void fillQueue() {
-        queue.fill(status, entry -> !stopsServices() || entry.state != ServiceState.STARTED);
+        queue.fill(
+                status,
+                entry -> status.disarm != null
+                        ? entry.state.isMove()
+                        : !stopsServices() || entry.state != ServiceState.STARTED);
     }
 
     private void changeState() {

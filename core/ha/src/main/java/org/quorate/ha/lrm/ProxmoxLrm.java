@@ -11,6 +11,8 @@ import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.LrmState;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
 
 /**
  * Behaves as the LRM of Proxmox VE does, with its weak points (spec 75 §7 and §16). No real node runs it: it replays recorded logs, and
@@ -70,6 +72,10 @@ public final class ProxmoxLrm implements LrmDaemon {
             return;
         }
         exitRequested = true;
+        if (mode == LrmMode.DISARM) {
+            log.info("got shutdown request while HA stack is disarmed - safely exiting");
+            return;
+        }
         ExitPlan plan = ExitPlan.of(reason, mode, env);
         if (plan.stopsServices()) {
             status.servicesOn(node).keySet().forEach(sid -> queue.add(Job.stop(sid)));
@@ -89,12 +95,12 @@ public final class ProxmoxLrm implements LrmDaemon {
             ended = exitRequested;
             return HaTimes.IDLE_ROUND;
         }
-        read();
+        boolean isRead = read();
         changeState();
         switch (state) {
             case WAIT_FOR_AGENT_LOCK -> workWaiting();
-            case ACTIVE -> workActive(refreshed);
-            case MAINTENANCE -> workInMaintenance();
+            case ACTIVE -> workActive(isRead, refreshed);
+            case MAINTENANCE -> workInMaintenance(isRead);
             case LOST_AGENT_LOCK -> workWithoutLock();
         }
         return env.restOfRound(start, state == LrmState.ACTIVE);
@@ -138,10 +144,19 @@ public final class ProxmoxLrm implements LrmDaemon {
         return status.activeServicesOf(node) > 0;
     }
 
+    /** While HA is being disarmed, the LRM only finishes the moves for which the master waits. */
+    private boolean isDue(ServiceEntry entry) {
+        return mode != LrmMode.DISARM || entry.state == ServiceState.MIGRATE || entry.state == ServiceState.RELOCATE;
+    }
+
+    private boolean isNeeded() {
+        return status.services.values().stream().anyMatch(entry -> entry.needsLrmOf(node) && isDue(entry));
+    }
+
     private void changeState() {
         boolean fenceRequested = status.requestsFencingOf(node);
         if (state == LrmState.WAIT_FOR_AGENT_LOCK || state == LrmState.LOST_AGENT_LOCK) {
-            boolean wanted = state == LrmState.LOST_AGENT_LOCK || (mode != LrmMode.DISARM && hasActiveServices());
+            boolean wanted = state == LrmState.LOST_AGENT_LOCK || isNeeded();
             if (wanted && !fenceRequested && env.view().isQuorate() && renew()) {
                 enter(LrmState.ACTIVE);
             }
@@ -162,7 +177,7 @@ public final class ProxmoxLrm implements LrmDaemon {
         } else if (mode == LrmMode.MAINTENANCE) {
             enter(LrmState.MAINTENANCE);
         } else if (mode == LrmMode.DISARM) {
-            if (runQueue()) {
+            if (!isNeeded() && runQueue()) {
                 goIdle("HA disarm requested, releasing agent lock and watchdog");
             }
         } else {
@@ -177,12 +192,10 @@ public final class ProxmoxLrm implements LrmDaemon {
     private void changeFromMaintenance() {
         if (mode == LrmMode.DISARM && !hasActiveServices() && runQueue()) {
             goIdle("HA disarm requested during maintenance, releasing agent lock and watchdog");
-        } else if (hasActiveServices() || !runQueue()) {
-            if (!renew()) {
-                enter(LrmState.LOST_AGENT_LOCK);
-            }
         } else if (mode != LrmMode.MAINTENANCE) {
             enter(renew() ? LrmState.ACTIVE : LrmState.LOST_AGENT_LOCK);
+        } else if ((hasActiveServices() || !runQueue()) && !renew()) {
+            enter(LrmState.LOST_AGENT_LOCK);
         }
     }
 
@@ -199,13 +212,13 @@ public final class ProxmoxLrm implements LrmDaemon {
         }
     }
 
-    private void workActive(boolean refreshed) {
+    private void workActive(boolean isRead, boolean refreshed) {
         try {
-            if (read()) {
+            if (isRead) {
                 if (exitRequested) {
                     finishForExit();
                 } else if (refreshed) {
-                    queue.fill(status, _ -> true);
+                    queue.fill(status, this::isDue);
                     runQueue();
                 } else {
                     log.notice("temporary inconsistent cluster state (cfs restart?), skip round");
@@ -227,8 +240,8 @@ public final class ProxmoxLrm implements LrmDaemon {
         ended = true;
     }
 
-    private void workInMaintenance() {
-        if (!read()) {
+    private void workInMaintenance(boolean isRead) {
+        if (!isRead) {
             throw new HaException("the LRM cannot go on without the manager's status");
         }
         if (!hasActiveServices() && runQueue()) {
@@ -236,7 +249,7 @@ public final class ProxmoxLrm implements LrmDaemon {
             ended = exitRequested;
         }
         if (!ended) {
-            queue.fill(status, _ -> true);
+            queue.fill(status, this::isDue);
             runQueue();
         }
         write();

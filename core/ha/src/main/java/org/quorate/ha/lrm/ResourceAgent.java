@@ -46,6 +46,9 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
             log.error("missing resource configuration for '" + sid + "'");
             return JobResult.UNKNOWN_SERVICE;
         }
+        if (job.unknownState() != null) {
+            return refuse(job.unknownState());
+        }
         if (job.state() == ServiceState.ERROR) {
             log.error(
                     "service " + sid
@@ -69,16 +72,18 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
             }
             case REQUEST_STOP, STOPPED -> stopInOrder(sid, job.timeout(), context);
             case MIGRATE, RELOCATE, REQUEST_START_BALANCE -> move(job, context);
-            default -> {
-                log.error("implement me (cmd '" + job.state().word() + "')");
-                yield JobResult.UNKNOWN_COMMAND;
-            }
+            default -> refuse(job.state().word());
         };
         // A stop for a shutdown may run without quorum.
         if (!job.uid().isEmpty()) {
             context.findings().staleLock = driver.inspectLock(sid).orElse("");
         }
         return exitCode;
+    }
+
+    private int refuse(String state) {
+        log.error("implement me (cmd '" + state + "')");
+        return JobResult.UNKNOWN_COMMAND;
     }
 
     private boolean runs(String sid) {
@@ -335,9 +340,15 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
             log.info("ignoring rebalance-on-start for service " + sid + " - already running");
             return JobResult.IGNORED;
         }
+        boolean live = job.state() == ServiceState.MIGRATE;
+        // A relocation stops the guest first. If Proxmox then refused the migration, the guest would have been
+        // interrupted for nothing.
+        if (!ServiceIds.isHostService(sid) && !attempt(sid, context, () -> requireMovable(sid, target, live))) {
+            return JobResult.FAILURE;
+        }
         boolean moved = ServiceIds.isHostService(sid)
                 ? stopInOrder(sid, null, context) == JobResult.SUCCESS
-                : attempt(sid, context, () -> driver.move(sid, target, job.state() == ServiceState.MIGRATE));
+                : attempt(sid, context, () -> driver.move(sid, target, live, job.options()));
         if (moved) {
             return JobResult.SUCCESS;
         }
@@ -345,5 +356,12 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         return policy.backsOffFailedMoves() && FailedMove.interrupts(sid) && runs(sid)
                 ? JobResult.NOT_STOPPED
                 : JobResult.FAILURE;
+    }
+
+    private boolean requireMovable(String sid, String target, boolean live) {
+        driver.moveRefusal(sid, target, live).ifPresent(reason -> {
+            throw new HaException("service " + sid + " not moved - " + reason);
+        });
+        return true;
     }
 }

@@ -18,14 +18,12 @@ import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.Load;
+import org.quorate.ha.status.MoveCommand;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 
 /** Proposes a move when the load has been uneven for long enough (spec 75 §6.5). One master has one balancer. */
 public final class Balancer {
-    /** A move of a service, which takes its positive partners along. */
-    public record Move(String task, String sid, String target) {}
-
     private record Candidate(String leader, int source, int target, double cpu, double memory) {
         Load[] appliedTo(Load[] nodes) {
             Load[] after = nodes.clone();
@@ -55,14 +53,14 @@ public final class Balancer {
      *
      * @param mayMove false for a service that must stay, which keeps its positive partners in place too
      */
-    public Optional<Move> balance(NodeSelector selector, HaSettings settings, Predicate<String> mayMove) {
+    public Optional<MoveCommand> balance(NodeSelector selector, HaSettings settings, Predicate<String> mayMove) {
         if (!settings.autoRebalance()
+                || (settings.threshold() == 0 && settings.margin() == 0)
                 || !List.of("static", "dynamic").contains(settings.scheduler())
                 || selector.status().services.values().stream().anyMatch(Balancer::isMoving)) {
             return Optional.empty();
         }
-        Load[] loads = selector.usage().usesLoads() ? selector.usage().presentLoads() : new Load[0];
-        double before = imbalance(loads);
+        double before = imbalance(selector.usage());
         unevenRounds = before <= settings.threshold() ? 0 : unevenRounds + 1;
         if (unevenRounds == 0 || unevenRounds < settings.holdRounds()) {
             return Optional.empty();
@@ -73,17 +71,18 @@ public final class Balancer {
         if (candidates.isEmpty()) {
             return Optional.empty();
         }
+        Load[] loads = selector.usage().presentLoads();
         Candidate best = best(candidates, loads, settings.topsis());
         double after = truncated(imbalance(best.appliedTo(loads)));
         if ((before - after) / before < settings.margin()) {
             return Optional.empty();
         }
-        Move move = new Move(
+        MoveCommand move = new MoveCommand(
                 ServiceIds.migratesLive(best.leader()) ? "migrate" : "relocate",
                 best.leader(),
                 nodes.get(best.target()));
-        log.info("auto rebalance - " + move.task() + " " + move.sid() + " to " + move.target()
-                + " (expected change for imbalance from " + twoDecimals(before) + " to " + twoDecimals(after) + ")");
+        log.info("auto rebalance - " + move.task() + " " + move.sid() + " to " + move.node()
+                + " (expected change for imbalance from " + percent(before) + " to " + percent(after) + ")");
         return Optional.of(move);
     }
 
@@ -94,8 +93,8 @@ public final class Balancer {
     }
 
     /** Rounds the exact binary value, as C does. Java's formatter would round the shortest decimal one. */
-    private static BigDecimal twoDecimals(double value) {
-        return new BigDecimal(value).setScale(2, RoundingMode.HALF_EVEN);
+    private static String percent(double fraction) {
+        return new BigDecimal(100 * fraction).setScale(1, RoundingMode.HALF_EVEN) + "%";
     }
 
     /** Returns the services that must move together, by the first of them. */
@@ -162,7 +161,12 @@ public final class Balancer {
         return Math.floor(imbalance * 1e15) / 1e15;
     }
 
-    /** Returns the standard deviation of the nodes' loads, divided by their mean. */
+    /** Returns the imbalance of the online nodes, which is 0 with a scheduler that knows no loads. */
+    public static double imbalance(Usage usage) {
+        return usage.usesLoads() ? imbalance(usage.presentLoads()) : 0;
+    }
+
+    /** Returns the standard deviation of the nodes' loads over their mean, scaled so that all load on one node gives 1. */
     private static double imbalance(Load[] nodes) {
         double[] loads = new double[nodes.length];
         Arrays.setAll(loads, i -> (nodes[i].cpu() / nodes[i].maxCpu() + nodes[i].memory() / nodes[i].maxMemory()) / 2);
@@ -180,6 +184,6 @@ public final class Balancer {
         for (double load : loads) {
             squares += (load - mean) * (load - mean);
         }
-        return Math.sqrt(squares / loads.length) / mean;
+        return Math.sqrt(squares / loads.length) / mean / Math.sqrt(loads.length - 1.0);
     }
 }

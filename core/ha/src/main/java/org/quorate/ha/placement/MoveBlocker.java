@@ -29,6 +29,7 @@ public record MoveBlocker(String sid, boolean isNodeAffinity) {
         Rule.NodeAffinity rule = rules.nodeRule(sid).orElse(null);
         if (rule != null && status.isOnline(target)) {
             boolean wouldFailBack = failback
+                    && rule.isUnderstood()
                     && status.nodes.keySet().stream()
                             .filter(status::isOnline)
                             .anyMatch(node -> rule.priorityOf(node) > rule.priorityOf(target) && canHost.test(node));

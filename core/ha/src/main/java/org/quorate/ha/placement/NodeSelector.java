@@ -40,6 +40,12 @@ public record NodeSelector(
     /** Returns the node, or nothing if the rules leave none. */
     public Optional<String> select(String sid, ServiceEntry entry, boolean failback, Preference preference) {
         SortedMap<String, Integer> allowed = allowedNodes(sid, preference == Preference.STAY ? entry.node : "");
+        // A rule that is understood only in part may mean the opposite, so it makes no service leave a working node.
+        if (preference == Preference.STAY
+                && usage.onlineNodes().contains(entry.node)
+                && rules.nodeRule(sid).filter(rule -> !rule.isUnderstood()).isPresent()) {
+            allowed.put(entry.node, allowed.isEmpty() ? 0 : Collections.max(allowed.values()));
+        }
         SortedSet<String> candidates = ofHighestPriority(allowed);
         Set<String> barred = barredNodes(sid);
         Map<String, Integer> votes = votes(sid);

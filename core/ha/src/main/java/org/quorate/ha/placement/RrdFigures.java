@@ -23,6 +23,7 @@ public final class RrdFigures {
     private static final int GUEST_CPU = 6;
     private static final int GUEST_MAX_MEMORY = 7;
     private static final int GUEST_MEMORY = 8;
+    private static final int GUEST_HOST_MEMORY = 15;
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]+(\\.[0-9]+)?([eE][-+]?[0-9]{1,2})?");
 
@@ -68,7 +69,10 @@ public final class RrdFigures {
         }
         Map<String, Load> ofGuests = new TreeMap<>();
         for (String sid : guestHomes.keySet()) {
-            ofGuests.put(sid, load(ofGuest(sid), GUEST_CPU, GUEST_MAX_CPU, GUEST_MEMORY, GUEST_MAX_MEMORY));
+            // A move frees what the guest takes on its host, which can be far more than what it reports from inside.
+            List<String> fields = ofGuest(sid);
+            int memory = NUMBER.matcher(field(fields, GUEST_HOST_MEMORY)).matches() ? GUEST_HOST_MEMORY : GUEST_MEMORY;
+            ofGuests.put(sid, load(fields, GUEST_CPU, GUEST_MAX_CPU, memory, GUEST_MAX_MEMORY));
         }
         return new LoadFigures(ofNodes, ofGuests, runningGuests());
     }

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.quorate.ha.lease.Roster;
+import org.quorate.ha.status.MoveCommand;
 
 /** What one daemon knows about the cluster. Each daemon has its own instance. */
 public interface ClusterView {
@@ -49,6 +50,11 @@ public interface ClusterView {
 
     /** Returns the version of pve-manager on the node, if it has announced one. */
     Optional<String> version(String node);
+
+    /** Returns whether the migration of this service has the option. Proxmox's simulator has others than its guests. */
+    default boolean hasMigrationOption(String sid, String name, String value) {
+        return MoveCommand.isKnownOption(sid, name, value);
+    }
 
     /**
      * Returns the figures for the schedulers (spec 75 §11.3).

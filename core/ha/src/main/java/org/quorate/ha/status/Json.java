@@ -7,10 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
@@ -44,6 +46,21 @@ final class Json {
         object.forEachEntry((name, value) -> options.put(
                 name, value.isTextual() ? value.asText() : value.isBoolean() ? "" + value.asInt() : value.toString()));
         return options;
+    }
+
+    /** Returns the members of an object that are not known, each with its value as JSON. {@link #putUnknown} writes them back. */
+    static Map<String, String> unknown(JsonNode object, Set<String> known) {
+        Map<String, String> unknown = new TreeMap<>();
+        object.forEachEntry((name, value) -> {
+            if (!known.contains(name)) {
+                unknown.put(name, value.toString());
+            }
+        });
+        return unknown;
+    }
+
+    static void putUnknown(ObjectNode object, Map<String, String> unknown) {
+        unknown.forEach((name, json) -> object.putRawValue(name, new RawValue(json)));
     }
 
     /** Parses an object. An empty file counts as an empty object. */

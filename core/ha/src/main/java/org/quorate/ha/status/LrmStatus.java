@@ -1,6 +1,7 @@
 package org.quorate.ha.status;
 
 import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -17,6 +18,7 @@ import org.quorate.ha.StatusVersion;
  * @param failures by the id of the host service
  * @param featureLevel the {@link #FEATURE_LEVEL} of the writer, or 0 if it has none
  * @param guests by the id of the guest; most have no entry
+ * @param unknownMembers the members that are not known, as JSON
  */
 public record LrmStatus(
         @Nullable LrmState state,
@@ -26,7 +28,8 @@ public record LrmStatus(
         @Nullable GuardReport guard,
         SortedMap<String, FailureReport> failures,
         int featureLevel,
-        SortedMap<String, GuestReport> guests) {
+        SortedMap<String, GuestReport> guests,
+        Map<String, String> unknownMembers) {
     /**
      * The level of this release. 1 stands for version 4 of the HA files, 2 for version 5, 3 for the checks and the order of guests, and 4
      * for the options of migrations.
@@ -45,7 +48,7 @@ public record LrmStatus(
             @Nullable GuardReport guard,
             SortedMap<String, FailureReport> failures,
             int featureLevel) {
-        this(state, mode, timestamp, results, guard, failures, featureLevel, Collections.emptySortedMap());
+        this(state, mode, timestamp, results, guard, failures, featureLevel, Collections.emptySortedMap(), Map.of());
     }
 
     /** Creates a status without failures. */

@@ -2,6 +2,7 @@ package org.quorate.ha.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -17,7 +18,7 @@ public final class LrmStatusJson {
     private LrmStatusJson() {}
 
     /**
-     * Reads the file. Unknown members are dropped.
+     * Reads the file. Unknown members at its top are kept.
      *
      * @throws HaException if it is malformed
      */
@@ -44,7 +45,8 @@ public final class LrmStatusJson {
                 root.has("quorate") ? parseReport(root.path("quorate")) : null,
                 parseFailures(root.at("/quorate/failures")),
                 root.at("/quorate/features").asInt(),
-                guests);
+                guests,
+                Json.unknown(root, Set.of("state", "mode", "timestamp", "results", "quorate")));
     }
 
     private static GuestReport parseGuest(JsonNode json) {
@@ -156,6 +158,7 @@ public final class LrmStatusJson {
     /** Returns the content of the file, in one line. */
     public static String format(LrmStatus status) {
         ObjectNode root = Json.object();
+        Json.putUnknown(root, status.unknownMembers());
         Json.putText(
                 root, "state", status.state() == null ? null : status.state().word());
         Json.putText(root, "mode", status.mode() == null ? null : status.mode().word());

@@ -25,6 +25,12 @@ public final class ManagerStatus {
     /** Whether the operator has requested maintenance, for each node that a command has named. */
     public final SortedMap<String, Boolean> maintenanceRequests = new TreeMap<>();
 
+    /** What else has been requested for each node, as JSON. */
+    public final SortedMap<String, Map<String, String>> unknownRequests = new TreeMap<>();
+
+    /** The members that are not known, as JSON. */
+    Map<String, String> unknownMembers = Map.of();
+
     public @Nullable Disarm disarm;
 
     /** How uneven the load of the online nodes is, from 0 to 1 (spec 75 §6.5). A master before pve-ha-manager 5.2.1 gives none. */
@@ -55,6 +61,8 @@ public final class ManagerStatus {
         copy.services.putAll(services);
         copy.services.replaceAll((_, entry) -> entry.copy());
         copy.maintenanceRequests.putAll(maintenanceRequests);
+        copy.unknownRequests.putAll(unknownRequests);
+        copy.unknownMembers = unknownMembers;
         copy.disarm = disarm;
         copy.imbalance = imbalance;
         copy.notUnderstood = notUnderstood;
@@ -64,6 +72,10 @@ public final class ManagerStatus {
         copy.fenceDevices.putAll(fenceDevices);
         copy.switchingOff.putAll(switchingOff);
         return copy;
+    }
+
+    public void noteNotUnderstood(long atSeconds, String text, String outcome) {
+        notUnderstood = new NotUnderstood(atSeconds, text, outcome).addedTo(notUnderstood);
     }
 
     public boolean isMasterReplaceable() {
@@ -96,7 +108,7 @@ public final class ManagerStatus {
     /** Returns how many services need the node's LRM, because they are on the node or move to it. */
     public int activeServicesOf(String node) {
         return (int) services.values().stream()
-                .filter(entry -> entry.state.isActive() && (entry.node.equals(node) || node.equals(entry.target)))
+                .filter(entry -> entry.needsLrmOf(node))
                 .count();
     }
 

@@ -4,23 +4,41 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.quorate.ha.HaException;
-import org.quorate.ha.Keyword;
 import org.quorate.ha.config.Resources;
 
 /** Converts manager_status from and to its JSON (spec 75 §2.3). */
 public final class ManagerStatusJson {
+    private static final Set<String> MEMBERS = Set.of(
+            "master_node",
+            "timestamp",
+            "imbalance",
+            "node_status",
+            "service_status",
+            "node_request",
+            "disarm",
+            "quorate");
+    private static final Set<String> ENTRY_MEMBERS =
+            Set.of(("state node uid target timeout cmd migrate-options failed_nodes maintenance_node running"
+                            + " quorate token failing cleanups restarts hangs failed_move")
+                    .split(" "));
+
     private ManagerStatusJson() {}
 
     /**
-     * Reads the file. Unknown members are dropped.
+     * Reads the file. Unknown members are kept, except within those that only Quorate writes.
      *
-     * @throws HaException if it is malformed, or has an unknown state
+     * @throws HaException if it is malformed, or has an unknown state for a node
      */
     public static ManagerStatus parse(String text) {
         JsonNode root = Json.parse(text, "manager_status");
@@ -32,16 +50,19 @@ public final class ManagerStatusJson {
         status.imbalance = root.hasNonNull("imbalance")
                 ? Double.valueOf(root.path("imbalance").asDouble())
                 : null;
-        root.path("node_status")
-                .forEachEntry((node, state) -> status.nodes.put(node, state(NodeState.class, state, node)));
-        root.path("service_status").forEachEntry((sid, entry) -> status.services.put(sid, parseEntry(sid, entry)));
-        root.path("node_request")
-                .forEachEntry((node, request) -> status.maintenanceRequests.put(
-                        node, request.path("maintenance").asInt() != 0));
+        root.path("node_status").forEachEntry((node, state) -> status.nodes.put(node, nodeState(state, node)));
+        root.path("service_status").forEachEntry((sid, entry) -> status.services.put(sid, parseEntry(entry)));
+        status.unknownMembers = Json.unknown(root, MEMBERS);
+        root.path("node_request").forEachEntry((node, request) -> {
+            status.maintenanceRequests.put(node, request.path("maintenance").asInt() != 0);
+            status.unknownRequests.put(node, Json.unknown(request, Set.of("maintenance")));
+        });
         JsonNode disarm = root.path("disarm");
         if (disarm.isObject()) {
             status.disarm = new Disarm(
-                    disarm.path("mode").asText(), disarm.path("state").asText().equals("disarmed"));
+                    disarm.path("mode").asText(),
+                    disarm.path("state").asText().equals("disarmed"),
+                    Json.unknown(disarm, Set.of("mode", "state")));
         }
         if (root.path("quorate").isObject()) {
             JsonNode own = root.path("quorate");
@@ -50,25 +71,32 @@ public final class ManagerStatusJson {
             status.isRebuilding = own.path("rebuilding").asInt() != 0;
             status.fenceDevices.read(own);
             for (JsonNode each : own.path("not_understood")) {
-                status.notUnderstood = new NotUnderstood(
-                                each.path("time").asLong(),
-                                each.path("text").asText(),
-                                each.path("outcome").asText())
-                        .addedTo(status.notUnderstood);
+                status.noteNotUnderstood(
+                        each.path("time").asLong(),
+                        each.path("text").asText(),
+                        each.path("outcome").asText());
             }
             own.path("switching_off").forEachEntry((node, millis) -> status.switchingOff.put(node, millis.asLong()));
         }
         return status;
     }
 
-    private static ServiceEntry parseEntry(String sid, JsonNode json) {
+    private static ServiceEntry parseEntry(JsonNode json) {
+        Optional<ServiceState> state = Json.keyword(ServiceState.class, json.path("state"));
         ServiceEntry entry = new ServiceEntry(
-                state(ServiceState.class, json.path("state"), sid),
+                state.orElse(ServiceState.ERROR),
                 json.path("node").asText(""),
                 json.path("uid").asText(""));
+        entry.unknownState = state.isPresent() ? null : json.path("state").asText();
+        entry.unknownMembers = Json.unknown(json, ENTRY_MEMBERS);
         entry.target = Json.text(json, "target");
         entry.timeout = Json.text(json, "timeout");
-        entry.command = Json.texts(json.path("cmd"));
+        JsonNode command = json.path("cmd");
+        entry.command = Stream.concat(
+                        command.valueStream().limit(2).map(JsonNode::asText),
+                        command.valueStream().skip(2).map(JsonNode::toString))
+                .toList();
+        entry.migrateOptions = Json.options(json.path("migrate-options"));
         entry.failedNodes = Json.texts(json.path("failed_nodes"));
         entry.maintenanceNode = Json.text(json, "maintenance_node");
         entry.running = json.path("running").asInt() != 0;
@@ -101,25 +129,30 @@ public final class ManagerStatusJson {
                 json.path("replaceable").asInt() != 0);
     }
 
-    private static <K extends Enum<K> & Keyword> K state(Class<K> type, JsonNode value, String owner) {
-        return Json.keyword(type, value)
+    private static NodeState nodeState(JsonNode value, String node) {
+        return Json.keyword(NodeState.class, value)
                 .orElseThrow(() -> new HaException(
-                        "manager_status has the unknown state '" + value.asText() + "' for '" + owner + "'"));
+                        "manager_status has the unknown state '" + value.asText() + "' for '" + node + "'"));
     }
 
-    /** Returns the content of the file, in one line. The failed moves and the hangs are left out if the file would be too large with them. */
+    /** Returns the content of the file, in one line. What the services do not depend on is left out if the file would be too large with it. */
     public static String format(ManagerStatus status) {
         ObjectNode root = toJson(status);
         String text = root.toString();
         if (text.getBytes(UTF_8).length <= Resources.MAX_STATUS_BYTES) {
             return text;
         }
-        root.path("service_status").forEach(entry -> ((ObjectNode) entry).remove(List.of("failed_move", "hangs")));
-        return root.toString();
+        root.path("service_status")
+                .forEach(entry -> ((ObjectNode) entry).retain(ENTRY_MEMBERS).remove(List.of("failed_move", "hangs")));
+        if (root.path("quorate") instanceof ObjectNode own) {
+            own.remove("not_understood");
+        }
+        return root.retain(MEMBERS).toString();
     }
 
     private static ObjectNode toJson(ManagerStatus status) {
         ObjectNode root = Json.object();
+        Json.putUnknown(root, status.unknownMembers);
         Json.putText(root, "master_node", status.masterNode);
         if (status.timestamp != null) {
             root.put("timestamp", status.timestamp);
@@ -133,12 +166,15 @@ public final class ManagerStatusJson {
         status.services.forEach((sid, entry) -> formatEntry(entry, services.putObject(sid)));
         status.maintenanceRequests.forEach((node, requested) -> {
             ObjectNode request = root.withObjectProperty("node_request").putObject(node);
+            Json.putUnknown(request, status.unknownRequests.getOrDefault(node, Map.of()));
             if (requested) {
                 request.put("maintenance", 1);
             }
         });
         if (status.disarm != null) {
-            root.putObject("disarm").put("mode", status.disarm.mode()).put("state", status.disarm.state());
+            Json.putUnknown(
+                    root.putObject("disarm").put("mode", status.disarm.mode()).put("state", status.disarm.state()),
+                    status.disarm.unknownMembers());
         }
         if (status.fencing != null) {
             ObjectNode report = root.putObject("quorate")
@@ -170,11 +206,18 @@ public final class ManagerStatusJson {
     }
 
     private static void formatEntry(ServiceEntry entry, ObjectNode json) {
-        json.put("state", entry.state.word()).put("node", entry.node);
+        json.put("state", entry.stateWord()).put("node", entry.node);
+        Json.putUnknown(json, entry.unknownMembers);
         Json.putUnlessEmpty(json, "uid", entry.uid);
         Json.putText(json, "target", entry.target);
         Json.putText(json, "timeout", entry.timeout);
-        Json.putTexts(json, "cmd", entry.command);
+        Json.putTexts(json, "cmd", entry.command.stream().limit(2).toList());
+        entry.command.stream()
+                .skip(2)
+                .forEach(each -> json.withArrayProperty("cmd").addRawValue(new RawValue(each)));
+        if (!entry.migrateOptions.isEmpty()) {
+            json.set("migrate-options", Json.object(entry.migrateOptions));
+        }
         Json.putTexts(json, "failed_nodes", entry.failedNodes);
         Json.putText(json, "maintenance_node", entry.maintenanceNode);
         if (entry.running) {

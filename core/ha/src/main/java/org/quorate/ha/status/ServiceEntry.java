@@ -1,6 +1,7 @@
 package org.quorate.ha.status;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The entry of one service in manager_status. The master changes it in place. */
@@ -17,8 +18,17 @@ public final class ServiceEntry {
     /** The seconds that a stop may take before it is forced. */
     public @Nullable String timeout;
 
-    /** The operator's pending command, such as {@code [migrate, NODE]}, or empty. */
+    /** The operator's pending command, such as {@code [migrate, NODE]}, or empty. The elements from the third on are JSON. */
     public List<String> command = List.of();
+
+    /** The further parameters of the migration that is under way. */
+    public Map<String, String> migrateOptions = Map.of();
+
+    /** The state in the file if that is not known. {@link #state} is then {@code ERROR}, in which the service is left alone. */
+    public @Nullable String unknownState;
+
+    /** The members that are not known, as JSON. They end with the state, as they do under Proxmox's master. */
+    Map<String, String> unknownMembers = Map.of();
 
     /** The nodes on which the present series of starts has failed. */
     public List<String> failedNodes = List.of();
@@ -72,6 +82,9 @@ public final class ServiceEntry {
         copy.target = target;
         copy.timeout = timeout;
         copy.command = command;
+        copy.migrateOptions = migrateOptions;
+        copy.unknownState = unknownState;
+        copy.unknownMembers = unknownMembers;
         copy.failedNodes = failedNodes;
         copy.maintenanceNode = maintenanceNode;
         copy.running = running;
@@ -90,8 +103,27 @@ public final class ServiceEntry {
         target = null;
         timeout = null;
         command = List.of();
+        migrateOptions = Map.of();
+        unknownMembers = Map.of();
         running = false;
         isFailing = false;
+    }
+
+    /** Returns the options of the pending command. Release 1.1.1 has left an empty text in their place. */
+    public Map<String, String> commandOptions() {
+        return command.size() > 2 && command.get(2).startsWith("{")
+                ? Json.options(Json.parse(command.get(2), "cmd"))
+                : Map.of();
+    }
+
+    /** Returns the state as the file spells it. */
+    public String stateWord() {
+        return unknownState == null ? state.word() : unknownState;
+    }
+
+    /** Returns whether the node's LRM needs its lock for the service. A later master may recover one in a state that is not known here. */
+    public boolean needsLrmOf(String host) {
+        return (state.isActive() || unknownState != null) && (node.equals(host) || host.equals(target));
     }
 
     /** Returns whether the service is on this node, and is not moving to another one. */

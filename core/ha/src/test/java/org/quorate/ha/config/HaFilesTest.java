@@ -115,12 +115,12 @@ class HaFilesTest {
     }
 
     @Test
-    void settingsInPercentAndAsFractionsMeanTheSame() {
+    void thresholdAndMarginAreInPercentAlsoBelowOne() {
         HaSettings settings = DatacenterConfig.parse(
                         "# text\ncrs: ha=static,ha-auto-rebalance-threshold=25,ha-auto-rebalance-margin=0.25\nha: shutdown_policy=migrate\nmax_workers: 7\n",
                         warnings::add)
                 .settings();
-        assertThat(settings).isEqualTo(new HaSettings("static", false, false, 0.25, false, 3, 0.25, "migrate", 7));
+        assertThat(settings).isEqualTo(new HaSettings("static", false, false, 0.25, false, 3, 0.0025, "migrate", 7));
     }
 
     @Test

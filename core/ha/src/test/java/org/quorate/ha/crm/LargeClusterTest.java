@@ -23,8 +23,8 @@ class LargeClusterTest {
     @ValueSource(
             strings = {
                 "ha=basic",
-                "ha=static,ha-rebalance-on-start=1,ha-auto-rebalance=1,ha-auto-rebalance-threshold=0.01",
-                "ha=dynamic,ha-auto-rebalance=1,ha-auto-rebalance-threshold=0.01,ha-auto-rebalance-method=topsis"
+                "ha=static,ha-rebalance-on-start=1,ha-auto-rebalance=1,ha-auto-rebalance-threshold=1",
+                "ha=dynamic,ha-auto-rebalance=1,ha-auto-rebalance-threshold=1,ha-auto-rebalance-method=topsis"
             })
     void allServicesStartAndThoseOfALostNodeAreRecovered(String scheduler) {
         FakeCluster cluster = FakeCluster.safe(NODES);

@@ -72,6 +72,12 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     public final Map<String, String> staleLocks = new HashMap<>();
     public int moves;
 
+    /** The nodes to which Proxmox would refuse to move a guest. */
+    public final Set<String> refusedTargets = new HashSet<>();
+
+    /** The options with which each guest was last moved. */
+    public final Map<String, Map<String, String>> moveOptions = new HashMap<>();
+
     /** What the node sees of each guest that fails its check. */
     public Supplier<GuestActivity> activity = () -> new GuestActivity("", 7);
 
@@ -536,6 +542,17 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
         if (!unstoppable.contains(sid)) {
             running.remove(sid);
         }
+    }
+
+    @Override
+    public Optional<String> moveRefusal(String sid, String target, boolean live) {
+        return refusedTargets.contains(target) ? Optional.of("the node is too old") : Optional.empty();
+    }
+
+    @Override
+    public boolean move(String sid, String target, boolean live, Map<String, String> options) {
+        moveOptions.put(sid, options);
+        return move(sid, target, live);
     }
 
     @Override

@@ -88,8 +88,14 @@ public final class HaCases {
     private static void compareEnd(Path folder, String name, String actualText, List<String> differences) {
         String file = "final_" + name + ".json";
         if (Files.exists(folder.resolve(file))) {
-            String expected = canonical(Hardware.json(folder, file));
-            String actual = canonical(Hardware.parse(actualText, name));
+            JsonNode recorded = Hardware.json(folder, file);
+            JsonNode written = Hardware.parse(actualText, name);
+            if (!recorded.has("imbalance") && written instanceof ObjectNode status) {
+                // pve-ha-manager 5.2.0 did not write this member.
+                status.remove("imbalance");
+            }
+            String expected = canonical(recorded);
+            String actual = canonical(written);
             if (!expected.equals(actual)) {
                 differences.addAll(List.of(file + " differs:", "- " + expected, "+ " + actual));
             }

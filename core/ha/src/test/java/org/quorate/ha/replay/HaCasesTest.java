@@ -2,6 +2,7 @@ package org.quorate.ha.replay;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,14 +15,45 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.ha.HaPolicy;
 
 class HaCasesTest {
     static final Path VECTORS = Path.of("src/test/resources/vectors");
 
+    /** The regression cases of pve-ha-manager 5.2.8 have another license, so they are not part of the project. */
+    private static final Path PROXMOX_CASES = Path.of("../../../shared/vectors/proxmox-9.3/ha-cases");
+
     @TestFactory
     Stream<DynamicTest> eachRecordedCaseGivesItsLogAndItsEndState() throws IOException {
         List<Path> cases = HaCases.casesIn(VECTORS);
-        assertThat(cases).hasSize(46);
+        assertThat(cases).hasSize(45);
+        return replays(cases);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> eachOfProxmoxsOwnCasesGivesItsLog() throws IOException {
+        return replays(proxmoxCases());
+    }
+
+    @Test
+    void proxmoxsOwnCasesEndUnderTheSafePolicyWithoutADoubleRunOrAnUnfinishedDisarming() throws IOException {
+        for (Path folder : proxmoxCases()) {
+            Hardware hardware = new Hardware(folder);
+            new Simulator(hardware, HaPolicy.SAFE).run(Hardware.json(folder, "cmdlist"));
+            assertThat(hardware.log).as("%s", folder).endsWith("exit simulation - done\n");
+            assertThat(hardware.doubleRuns).as("%s", folder).isEmpty();
+            assertThat(hardware.managerStatus).as("%s", folder).doesNotContain("disarming");
+        }
+    }
+
+    private static List<Path> proxmoxCases() throws IOException {
+        assumeTrue(Files.isDirectory(PROXMOX_CASES), "Proxmox's regression cases are not beside the project");
+        List<Path> cases = HaCases.casesIn(PROXMOX_CASES);
+        assertThat(cases).isNotEmpty();
+        return cases;
+    }
+
+    private static Stream<DynamicTest> replays(List<Path> cases) {
         return cases.stream()
                 .map(each -> DynamicTest.dynamicTest(
                         String.valueOf(each.getFileName()),

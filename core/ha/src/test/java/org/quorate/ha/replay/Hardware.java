@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,6 +98,11 @@ final class Hardware {
         JsonNode datacenter = json(folder, "datacenter.cfg");
         SortedMap<String, String> values = texts(datacenter.path("crs"));
         values.putAll(texts(datacenter.path("ha")));
+        for (String key : List.of("ha-auto-rebalance-threshold", "ha-auto-rebalance-margin")) {
+            values.computeIfPresent(
+                    key,
+                    (_, percent) -> new BigDecimal(percent).movePointLeft(2).toPlainString());
+        }
         settings = HaSettings.of(values);
         managerStatus = text(folder, "manager_status");
         rules = text(folder, "rules_config");
@@ -161,6 +167,15 @@ final class Hardware {
     SortedMap<String, String> service(String sid) {
         return Optional.ofNullable(services.get(sid))
                 .orElseThrow(() -> new HaException("no such service '" + sid + "'"));
+    }
+
+    /** Removes the service's lock if it is of this kind, and returns whether it was. */
+    boolean unlock(String sid, String kind) {
+        String lock = service(sid).get("lock");
+        if (lock != null && !lock.equals(kind)) {
+            log("warn", now, "hardware", "found lock '" + lock + "' trying to remove '" + kind + "' lock");
+        }
+        return service(sid).remove("lock", kind);
     }
 
     long connectedNodes() {

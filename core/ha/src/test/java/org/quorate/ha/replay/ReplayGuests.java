@@ -2,9 +2,13 @@ package org.quorate.ha.replay;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.quorate.ha.PveManagerVersion;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.ResourceDriver;
@@ -15,6 +19,9 @@ record ReplayGuests(Hardware hardware, Hardware.Machine machine, HaLog log) impl
     private static final int FAILING_MOVES = 2;
     private static final int UNSTOPPABLE = 3;
     private static final int FAULTY_NODE = 5;
+
+    /** From this version on, all guests of a simulated node have an identity. */
+    private static final String FIRST_WITH_IDENTITY = "9.2.29";
 
     private static boolean isFaulty(String sid) {
         return ServiceIds.type(sid).equals("fa");
@@ -71,7 +78,23 @@ record ReplayGuests(Hardware hardware, Hardware.Machine machine, HaLog log) impl
     }
 
     @Override
+    public Optional<String> moveRefusal(String sid, String target, boolean live) {
+        String version = hardware.machine(target).version;
+        return PveManagerVersion.isBelow(version, FIRST_WITH_IDENTITY)
+                        && !PveManagerVersion.isBelow(machine.version, FIRST_WITH_IDENTITY)
+                ? Optional.of(
+                        "node '" + target + "' runs Proxmox VE " + version + ", keeping the guest identity requires "
+                                + FIRST_WITH_IDENTITY + " or newer - upgrade the node first")
+                : Optional.empty();
+    }
+
+    @Override
     public boolean move(String sid, String target, boolean live) {
+        return move(sid, target, live, Map.of());
+    }
+
+    @Override
+    public boolean move(String sid, String target, boolean live, Map<String, String> options) {
         if (isFaulty(sid)) {
             if (failsHere(sid) && hardware.faultyMoves.merge(sid, 1, Integer::sum) <= digit(sid, FAILING_MOVES)) {
                 return false;
@@ -85,6 +108,8 @@ record ReplayGuests(Hardware hardware, Hardware.Machine machine, HaLog log) impl
         }
         String task = live && !fallsBack ? "migrate" : "relocate";
         log.info("service " + sid + " - start " + task + " to node '" + target + "'");
+        new TreeMap<>(options)
+                .forEach((name, value) -> log.info("service " + sid + " migration - got option " + name + "=" + value));
         if (isLocked(sid, task)) {
             return false;
         }

@@ -130,10 +130,12 @@ record ReplayStore(Hardware hardware, Hardware.Machine machine) implements HaSto
 
     @Override
     public Optional<String> removeGuestLock(String sid, String node, Set<String> kinds) {
-        Optional<String> lock =
-                Optional.ofNullable(hardware.service(sid).get("lock")).filter(kinds::contains);
-        lock.ifPresent(_ -> hardware.service(sid).remove("lock"));
-        return lock;
+        for (String kind : kinds) {
+            if (hardware.unlock(sid, kind)) {
+                return Optional.of(kind);
+            }
+        }
+        return Optional.empty();
     }
 
     @Override

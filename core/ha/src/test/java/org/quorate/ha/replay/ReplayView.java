@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.ha.HaException;
+import org.quorate.ha.ServiceIds;
 import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.Load;
 import org.quorate.ha.spi.LoadFigures;
@@ -57,6 +58,12 @@ record ReplayView(Hardware hardware, Hardware.Machine machine) implements Cluste
     @Override
     public Optional<String> version(String node) {
         return Optional.ofNullable(hardware.machines.get(node)).map(each -> each.version);
+    }
+
+    /** All types have the option {@code common}. The names of the others begin with their type. */
+    @Override
+    public boolean hasMigrationOption(String sid, String name, String value) {
+        return name.equals("common") || name.startsWith(ServiceIds.type(sid) + "-");
     }
 
     @Override

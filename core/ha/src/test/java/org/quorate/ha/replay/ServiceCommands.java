@@ -5,8 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
+import org.quorate.ha.status.MoveCommand;
 
 /** Carries out the simulator's commands that begin with {@code service} (spec 75 §8.4). */
 final class ServiceCommands {
@@ -18,12 +20,17 @@ final class ServiceCommands {
                 hardware.service(sid).put("state", action);
             case "stop" -> hardware.commands.add("stop " + sid + " " + argument(arguments, 0, "0"));
             case "migrate", "relocate" ->
-                hardware.commands.add(action + " " + sid + " " + argument(arguments, 0, null));
+                hardware.commands.add(new MoveCommand(
+                                action,
+                                sid,
+                                argument(arguments, 0, null),
+                                action.equals("migrate") ? options(argument(arguments, 1, "")) : Map.of())
+                        .line());
             case "manual-migrate" -> hardware.service(sid).put("node", argument(arguments, 0, null));
             case "lock" -> hardware.service(sid).put("lock", argument(arguments, 0, "backup"));
             case "unlock" ->
-                hardware.service(sid)
-                        .computeIfPresent("lock", (_, lock) -> lock.equals(argument(arguments, 0, lock)) ? null : lock);
+                hardware.unlock(
+                        sid, argument(arguments, 0, hardware.service(sid).getOrDefault("lock", "")));
             case "add" -> {
                 String node = argument(arguments, 0, null);
                 hardware.services.put(
@@ -45,6 +52,16 @@ final class ServiceCommands {
             }
             default -> throw new HaException("unknown service action '" + action + "'");
         }
+    }
+
+    /** Parses options of the form {@code NAME=VALUE,NAME=VALUE}. */
+    private static Map<String, String> options(String text) {
+        Map<String, String> options = new TreeMap<>();
+        Stream.of(text.split(","))
+                .filter(option -> !option.isEmpty())
+                .map(option -> List.of(option.split("=", 2)))
+                .forEach(pair -> options.put(pair.getFirst(), argument(pair, 1, null)));
+        return options;
     }
 
     static String argument(List<String> words, int index, @Nullable String absent) {
