@@ -11,6 +11,9 @@ import java.util.stream.Collectors;
 
 /** A recorded command of Proxmox's pvecm and its output, with the addresses replaced by those of the test machines. */
 record RecordedPvecmCommand(int machine, String line, String stdout, String stderr, int exit) {
+    /** The recordings are of pve-cluster 9.1.6, which had no cluster ID. */
+    private static final String CLUSTER_ID = "31 1 -r--r----- 1 root www-data 21 Nov 22 07:38 /etc/pve/cluster-id\n";
+
     static List<RecordedPvecmCommand> of(String file) throws IOException {
         String text = Files.readString(Path.of("src/test/resources/pvecm", file))
                 .replace("10.70.0.", "10.77.0.")
@@ -42,7 +45,8 @@ record RecordedPvecmCommand(int machine, String line, String stdout, String stde
     void replay(MachinePool room, String prefix) {
         ExternalCommand.Outcome now = room.machine(machine).run(prefix + line);
         assertThat(now.stderr()).as(line).isEqualTo(stderr);
-        assertThat(steady(now.stdout())).as(line).isEqualTo(steady(stdout));
+        String expected = line.equals("find /etc/pve -ls") ? stdout + CLUSTER_ID : stdout;
+        assertThat(steady(now.stdout())).as(line).isEqualTo(steady(expected));
         assertThat(now.exit()).as(line).isEqualTo(exit);
     }
 

@@ -43,8 +43,10 @@ public final class Pve2StatusService implements StatusService {
     }
 
     private static Optional<String> call(int id, ByteBuffer data) {
+        byte[] request = new byte[data.capacity()];
+        data.get(0, request);
         try {
-            return Optional.of(new String(PMXCFS.call(id, data.array()), UTF_8).replace("\0", ""));
+            return Optional.of(new String(PMXCFS.call(id, request), UTF_8).replace("\0", ""));
         } catch (PosixException e) {
             if (e.errno() == Errno.ENOENT) {
                 return Optional.empty();
