@@ -351,6 +351,16 @@ final class FsConflictsTest {
     }
 
     @Test
+    void theClusterIdIsNoConflict() throws Exception {
+        merge(
+                tree -> tree.write("a", "common"),
+                tree -> tree.write("cluster-id", "loser").write("a", "loser"),
+                tree -> tree.write("cluster-id", "winner"));
+
+        assertThat(listed()).containsExactly("a changed unchanged");
+    }
+
+    @Test
     void locksAreNeverRestoredAndCorosyncConfOnlyIfNamed() throws Exception {
         merge(
                 tree -> tree.mkdir("priv/lock/held").write("corosync.conf", "common"),

@@ -54,7 +54,7 @@ class DivergedMemberTest extends InteropTest {
 
         Files.writeString(proxmox.path(PmxcfsStandIn.REDIRECTED), "a guest");
 
-        await("the stand-in to leave", () -> proxmox.log().contains("left the process group"));
+        await("the stand-in to leave", () -> proxmox.log().contains("leaving CPG group"));
         for (int change = 0; change < 3; change++) {
             await("a write", quorate::isWritable);
         }
@@ -138,7 +138,8 @@ class DivergedMemberTest extends InteropTest {
         }
         cluster.form();
         PmxcfsNode.startAll(files, "totem {\n  cluster_name: diverged\n  config_version: 7\n}\n");
-        await("the cluster ID", () -> files.stream().allMatch(each -> Files.exists(each.path("cluster-id"))));
+        // The stand-in generates none.
+        await("the cluster ID", () -> layout.startsWith("r") || Files.exists(proxmox.path("cluster-id")));
         awaitAgreement();
     }
 

@@ -18,6 +18,7 @@ import org.quorate.clusterfs.message.EntryUpdateCodec;
 import org.quorate.clusterfs.message.PmxcfsMessage;
 import org.quorate.clusterfs.message.TreeOperationCodec;
 import org.quorate.clusterfs.tree.Checksum;
+import org.quorate.clusterfs.tree.ClusterId;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Operation;
@@ -239,7 +240,7 @@ public final class TreeReplication implements ReplicatedState {
      * Returns whether the tree, as it was offered in the current exchange, has more entries than that of a new node.
      */
     boolean hasOwnEntries() {
-        return ownIndex != null && ownIndex.hasOwnEntries();
+        return ownIndex != null && ownIndex.hasOwnEntries() && !ClusterId.isOnlyChangeOf(tree);
     }
 
     /**

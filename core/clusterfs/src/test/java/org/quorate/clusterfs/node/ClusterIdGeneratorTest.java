@@ -189,5 +189,6 @@ class ClusterIdGeneratorTest extends SteppedGroupTestBase {
         form(true, fresh[0], fresh[1], c);
         assertThat(SteppedFakeGroup.files(fresh[0], fresh[1], c)).contains("precious");
         assertThat(c.kept).isEmpty();
+        assertThat(fresh[0].kept).isEmpty();
     }
 }

@@ -13,13 +13,14 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.tree.ClusterId;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.pmxcfs.conflict.MergeConflict.Edit;
 
 /**
  * Finds the paths at which a saved tree and the current tree differ, and which side changed each. Times and versions alone are no
- * difference, and locks are left out.
+ * difference, and locks and the cluster ID are left out.
  *
  * <p>Every entry has the tree version of its last change, so an entry above the common version was changed by its side. The common
  * version may be too high, however, and the winner's changes would then look like the common past that the loser changed. An entry of
@@ -76,6 +77,7 @@ final class MergeConflictFinder {
     List<MergeConflict> conflicts() {
         Set<String> paths = new HashSet<>(kept.paths());
         paths.addAll(current.paths());
+        paths.remove(ClusterId.PATH.toString());
         NavigableMap<String, MergeConflict> conflicts = new TreeMap<>();
         for (String path : paths) {
             MergeConflict conflict = TreePath.of(path + "/").isBelowLockDirectory() ? null : compare(path);
