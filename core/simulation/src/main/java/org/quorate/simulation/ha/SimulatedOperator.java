@@ -15,6 +15,7 @@ import org.quorate.base.RandomSource;
 import org.quorate.ha.HaException;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.status.MoveCommand;
 import org.quorate.ha.status.ShutdownOrder;
 import org.quorate.ha.store.PveStore;
 
@@ -222,7 +223,9 @@ public final class SimulatedOperator {
 
     public void migrate(String serviceId, HaMachine target) {
         all.harm().onOrderToMove(List.of(all.service(serviceId)));
-        command("migrate " + serviceId + " " + target.name());
+        // A move to a node with an even id comes as from a later web interface: as JSON, and with an option that is not known.
+        Map<String, String> options = target.nodeId() % 2 == 0 ? Map.of(MoveCommand.SKIP_CONFIG_CHECK, "1", "later", "1") : Map.of();
+        command(new MoveCommand("migrate", serviceId, target.name(), options).line());
     }
 
     public void setMaintenance(HaMachine machine, boolean isOn) {
