@@ -1,5 +1,6 @@
 package org.quorate.ha.status;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,8 +75,13 @@ public final class ManagerStatus {
         return copy;
     }
 
+    /** Records it as the last, in place of one with the same text, or of the oldest if the list is full. */
     public void noteNotUnderstood(long atSeconds, String text, String outcome) {
-        notUnderstood = new NotUnderstood(atSeconds, text, outcome).addedTo(notUnderstood);
+        NotUnderstood added = new NotUnderstood(atSeconds, text, outcome);
+        List<NotUnderstood> all = new ArrayList<>(notUnderstood);
+        all.removeIf(each -> each.text().equals(added.text()));
+        all.add(added);
+        notUnderstood = List.copyOf(all.subList(Math.max(0, all.size() - NotUnderstood.MAX_COUNT), all.size()));
     }
 
     public boolean isMasterReplaceable() {

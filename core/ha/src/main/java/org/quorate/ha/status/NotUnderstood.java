@@ -1,8 +1,5 @@
 package org.quorate.ha.status;
 
-import java.util.List;
-import java.util.stream.Stream;
-
 /**
  * Something that a master has met and does not understand, as after an update of Proxmox VE. It stays in manager_status for a day.
  *
@@ -28,13 +25,5 @@ public record NotUnderstood(long atSeconds, String text, String outcome) {
     /** Returns whether it is no longer shown. A clock that is set back far has that effect too. */
     public boolean hasExpired(long nowSeconds) {
         return Math.abs(nowSeconds - atSeconds) > KEPT_SECONDS;
-    }
-
-    /** Returns the list with this one as its last, in place of one with the same text or else of the oldest. */
-    public List<NotUnderstood> addedTo(List<NotUnderstood> former) {
-        List<NotUnderstood> all = Stream.concat(
-                        former.stream().filter(each -> !each.text.equals(text)), Stream.of(this))
-                .toList();
-        return all.subList(Math.max(0, all.size() - MAX_COUNT), all.size());
     }
 }

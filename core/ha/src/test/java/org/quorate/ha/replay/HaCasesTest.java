@@ -15,7 +15,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.ha.HaPolicy;
+import org.quorate.ha.status.ManagerStatusJson;
 
 class HaCasesTest {
     static final Path VECTORS = Path.of("src/test/resources/vectors");
@@ -44,6 +47,35 @@ class HaCasesTest {
             assertThat(hardware.doubleRuns).as("%s", folder).isEmpty();
             assertThat(hardware.managerStatus).as("%s", folder).doesNotContain("disarming");
         }
+    }
+
+    @Test
+    void aStatusThatProxmoxHasWrittenIsWrittenBackUnchanged() {
+        String text = Hardware.text(PROXMOX_CASES.resolve(".."), "manager_status.json");
+        assumeTrue(!text.isEmpty(), "the recording is not beside the project");
+        assertThat(Hardware.parse(ManagerStatusJson.format(ManagerStatusJson.parse(text)), "the copy"))
+                .isEqualTo(Hardware.parse(text, "the recording"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"freeze", "ignore"})
+    void aDisarmingEndsAMoveOfIdleLrmsAndLeavesAnUnknownStateAlone(String mode, @TempDir Path folder)
+            throws IOException {
+        Files.copy(VECTORS.resolve("ha-powerloss/hardware_status"), folder.resolve("hardware_status"));
+        Files.writeString(folder.resolve("service_config"), """
+                {"vm:1": {"node": "node1", "state": "started"}, "vm:2": {"node": "node2", "state": "started"},
+                 "vm:3": {"node": "node2", "state": "started"}}""");
+        Files.writeString(folder.resolve("manager_status"), """
+                {"node_status": {"node1": "online", "node2": "online", "node3": "online"}, "service_status": {
+                 "vm:1": {"node": "node1", "state": "paused", "uid": "a"}, "vm:2": {"node": "node2", "state": "started", "uid": "b"},
+                 "vm:3": {"node": "node2", "state": "migrate", "target": "node3", "uid": "c"}}}""");
+        Hardware hardware = new Hardware(folder);
+        new Simulator(hardware, HaPolicy.PROXMOX).run(Hardware.parse("""
+                        [["power node1 on", "power node2 on", "power node3 on", "crm node1 disarm-ha %s"]]""".formatted(mode), "cmdlist"));
+        assertThat(hardware.log)
+                .contains("service vm:3 - end migrate", "HA stack fully disarmed")
+                .doesNotContain("\nerr", "starting service", "ha_agent_node1_lock");
+        assertThat(hardware.managerStatus).contains("paused");
     }
 
     private static List<Path> proxmoxCases() throws IOException {

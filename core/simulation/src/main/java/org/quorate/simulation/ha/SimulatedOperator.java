@@ -223,8 +223,10 @@ public final class SimulatedOperator {
 
     public void migrate(String serviceId, HaMachine target) {
         all.harm().onOrderToMove(List.of(all.service(serviceId)));
-        // A move to a node with an even id comes as from a later web interface: as JSON, and with an option that is not known.
-        Map<String, String> options = target.nodeId() % 2 == 0 ? Map.of(MoveCommand.SKIP_CONFIG_CHECK, "1", "later", "1") : Map.of();
+        // A move to a node with an even id comes as from a later web interface: as JSON, and with an option that is not
+        // known.
+        Map<String, String> options =
+                target.nodeId() % 2 == 0 ? Map.of(MoveCommand.SKIP_CONFIG_CHECK, "1", "later", "1") : Map.of();
         command(new MoveCommand("migrate", serviceId, target.name(), options).line());
     }
 
