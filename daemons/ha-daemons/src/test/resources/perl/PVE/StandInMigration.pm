@@ -81,6 +81,18 @@ sub migrate {
     report("migration finished successfully (duration 00:00:01)\n");
 }
 
+# Verifies the parameters of migrate_vm, and records the call. While ROOT/run/proxmox-8 exists, it lacks the options of Proxmox VE 9.
+sub called {
+    my ($module, $parameters) = @_;
+    my $is_vm = $module =~ /Qemu/;
+    my @options = -e "$PVE::StandIn::ROOT/run/proxmox-8" ? () : ('skip-config-check', $is_vm ? 'with-conntrack-state' : ());
+    my %known = map { $_ => 1 } qw(node vmid target online bwlimit), $is_vm ? qw(force with-local-disks) : (), @options;
+    my @errors = map { "$_: property is not defined in schema and the schema does not allow additional properties\n" }
+        grep { !$known{$_} } sort keys %$parameters;
+    die "400 Parameter verification failed.\n", @errors if @errors;
+    return PVE::StandIn::called("$module migrate_vm", $parameters);
+}
+
 # A lock is refused in the caller, and everything else in the task.
 sub task {
     my ($task, $type, $id, $target) = @_;

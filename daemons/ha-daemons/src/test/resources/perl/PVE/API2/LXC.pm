@@ -1,4 +1,4 @@
 package PVE::API2::LXC;
 use PVE::StandInMigration;
-sub migrate_vm { PVE::StandInMigration::task('vzmigrate', 'CT', PVE::StandIn::called("$_[0] migrate_vm", $_[1]), $_[1]{target}) }
+sub migrate_vm { PVE::StandInMigration::task('vzmigrate', 'CT', PVE::StandInMigration::called(@_), $_[1]{target}) }
 1;

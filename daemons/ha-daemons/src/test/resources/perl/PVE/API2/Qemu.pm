@@ -16,5 +16,5 @@ sub vm_start {
 }
 sub vm_stop { PVE::StandIn::stop_task('qmstop', 'VM', PVE::StandIn::called("$_[0] vm_stop", $_[1])) }
 sub vm_shutdown { PVE::StandIn::stop_task('qmshutdown', 'VM', PVE::StandIn::called("$_[0] vm_shutdown", $_[1])) }
-sub migrate_vm { PVE::StandInMigration::task('qmigrate', 'VM', PVE::StandIn::called("$_[0] migrate_vm", $_[1]), $_[1]{target}) }
+sub migrate_vm { PVE::StandInMigration::task('qmigrate', 'VM', PVE::StandInMigration::called(@_), $_[1]{target}) }
 1;

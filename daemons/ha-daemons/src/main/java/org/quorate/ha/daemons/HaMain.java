@@ -125,8 +125,9 @@ public final class HaMain {
                 String node = HostName.shortName();
                 ProxmoxPerl perl = new ProxmoxPerl(ProxmoxPerl.MODULES);
                 HaLog log = new DaemonLog("shutdown", journal, notifier(perl));
-                GuestDriver guests = new GuestDriver(node, files, perl, log::info);
-                new NodeShutdown(environment(node, log), files, guests, new ThreadWorkers(log), Systemctl.LOCAL).run();
+                HaEnvironment environment = environment(node, log);
+                GuestDriver guests = new GuestDriver(node, files, perl, environment.view()::version, log::info);
+                new NodeShutdown(environment, files, guests, new ThreadWorkers(log), Systemctl.LOCAL).run();
                 return true;
             } catch (IOException e) {
                 journal.log(Level.ERROR, "ERROR: " + e.getMessage());
@@ -171,12 +172,13 @@ public final class HaMain {
         FencingNotifier notifier = notifier(perl);
         HaLog crmLog = history.recordingCrm(new DaemonLog("crm", journal, notifier));
         HaLog lrmLog = history.recordingLrm(new DaemonLog("lrm", journal, notifier));
+        HaEnvironment lrm = environment(node, lrmLog);
         return HaDaemon.of(
                 environment(node, crmLog),
-                environment(node, lrmLog),
+                lrm,
                 NodeResourceDriver.of(
                         new SystemdDriver(ForeignWork.LOCAL),
-                        new GuestDriver(node, files, perl, lrmLog::info),
+                        new GuestDriver(node, files, perl, lrm.view()::version, lrmLog::info),
                         lrmLog::warn));
     }
 

@@ -3,6 +3,7 @@ package org.quorate.ha.daemons;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -111,6 +112,16 @@ record NodeResourceDriver(ResourceDriver units, ResourceDriver addresses, Resour
     @Override
     public boolean move(String sid, String target, boolean live) {
         return driverOf(sid).move(sid, target, live);
+    }
+
+    @Override
+    public boolean move(String sid, String target, boolean live, Map<String, String> options) {
+        return driverOf(sid).move(sid, target, live, options);
+    }
+
+    @Override
+    public Optional<String> moveRefusal(String sid, String target, boolean live) {
+        return driverOf(sid).moveRefusal(sid, target, live);
     }
 
     @Override

@@ -1,6 +1,9 @@
 package org.quorate.ha.daemons.guest;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
@@ -42,6 +46,7 @@ public final class GuestDriver implements ResourceDriver {
 
     private final String node;
     private final GuestFiles files;
+    private final GuestIdentity identity;
     private final IdleQemus idleQemus;
     private final RestartBrakes brakes;
     private final IncomingMigrations arrivals = new IncomingMigrations();
@@ -53,16 +58,18 @@ public final class GuestDriver implements ResourceDriver {
     /**
      * Creates the driver for this machine.
      *
+     * @param versions returns the version of pve-manager that a node has announced
      * @param log receives the progress of the guests' tasks
      */
-    public GuestDriver(String node, ClusterFileSystem files, ProxmoxPerl perl, Consumer<String> log) {
-        this(node, files, perl, GuestProcesses.LOCAL, System::nanoTime, log);
+    public GuestDriver(String node, ClusterFileSystem files, ProxmoxPerl perl, Function<String, Optional<String>> versions, Consumer<String> log) {
+        this(node, files, perl, versions, GuestProcesses.LOCAL, System::nanoTime, log);
     }
 
     GuestDriver(
             String node,
             ClusterFileSystem files,
             ProxmoxPerl perl,
+            Function<String, Optional<String>> versions,
             GuestProcesses processes,
             LongSupplier nanoTime,
             Consumer<String> log) {
@@ -72,6 +79,7 @@ public final class GuestDriver implements ResourceDriver {
         this.processes = processes;
         this.nanoTime = nanoTime;
         this.log = log;
+        identity = new GuestIdentity(node, versions);
         idleQemus = new IdleQemus(this.files, perl, processes, log);
         brakes = new RestartBrakes(this.files, perl, processes, new GuestVolumes(perl, VOLUME_READ_TIME), Path.of("/"));
     }
@@ -241,8 +249,20 @@ public final class GuestDriver implements ResourceDriver {
     }
 
     @Override
+    public Optional<String> moveRefusal(String sid, String target, boolean live) {
+        return identity.refusal(files.read(sid).orElse(""), target, !(live && isVm(sid)) && runs(sid));
+    }
+
+    @Override
     public boolean move(String sid, String target, boolean live) {
+        return move(sid, target, live, Map.of());
+    }
+
+    @Override
+    public boolean move(String sid, String target, boolean live, Map<String, String> options) {
         boolean isOnline = live && isVm(sid);
+        List<String> details = new ArrayList<>(List.of(target, isOnline ? "1" : "0"));
+        options.forEach((name, value) -> details.add(URLEncoder.encode(name, UTF_8) + '=' + URLEncoder.encode(value, UTF_8)));
         try {
             if (!runs(sid)) {
                 removeLeftovers(sid);
@@ -254,7 +274,7 @@ public final class GuestDriver implements ResourceDriver {
                 retain(sid);
                 removeMigrationLock(sid);
             }
-            task("migrate", sid, target, isOnline ? "1" : "0");
+            task("migrate", sid, details.toArray(String[]::new));
         } catch (IOException e) {
             if (files.read(sid).isPresent()) {
                 throw failure("migrate", sid, e);

@@ -104,7 +104,8 @@ public final class ProxmoxPerl {
     }
 
     /**
-     * Sends a notification with the template {@code fencing} (spec 75 §12), and waits for at most 60 s.
+     * Hands Proxmox VE a notification with the template {@code fencing} (spec 75 §12), and waits for at most 60 s. Since 9.3, Proxmox VE
+     * only queues it, so success does not mean that it was sent.
      *
      * @param templateData the variables of the template, as a JSON object
      */

@@ -1,7 +1,7 @@
 # Calls the Perl interface of Proxmox VE for the HA manager (spec 75 §11). 'qm' and 'pct' would only call the manager back.
 #   start   TYPE NODE ID
 #   stop    TYPE NODE ID SECONDS          0 seconds means a hard stop
-#   migrate TYPE NODE ID TARGET ONLINE
+#   migrate TYPE NODE ID TARGET ONLINE OPTION...      an option is NAME=VALUE, and both are encoded as in the query of a URL
 #   kill    TYPE NODE ID                  a hard stop that ignores the lock, and does not need the guest's file
 #   state   ID...                         prints the id and QEMU's own status of each VM that answers
 #   migration ID                          prints the status of QEMU's last migration, and then its own
@@ -88,10 +88,31 @@ sub kill_guest {
     }
 }
 
+sub decode {
+    my $text = $_[0] =~ tr/+/ /r =~ s/%(..)/chr hex $1/ger;
+    utf8::decode($text);
+    return $text;
+}
+
+# The master may run a newer Proxmox VE than this node. A handler verifies its parameters before it acts, so the call can be repeated
+# without the options that it lacks. No option replaces a parameter.
+sub call_handler {
+    my ($module, $handler, $parameters, %options) = @_;
+    my $upid;
+    until (eval { $upid = $module->$handler({ %options, %$parameters }); 1 }) {
+        my $error = $@;
+        my @unknown = grep { $error =~ /^\Q$_\E: property is not defined in schema/m } sort keys %options or die $error;
+        print "leaving out the option '$_', which Proxmox VE on this node does not have\n" for @unknown;
+        delete @options{@unknown};
+    }
+    return $upid;
+}
+
 sub guest_task {
     my ($operation, $type, $node, $id, @rest) = @_;
     my $is_vm = $type eq 'vm';
     my %parameters = (node => $node, vmid => $id);
+    my %options;
     my ($module, $handler) = ($is_vm ? 'PVE::API2::Qemu' : 'PVE::API2::LXC::Status', 'vm_start');
     if ($operation eq 'stop') {
         my ($seconds) = @rest;
@@ -99,7 +120,8 @@ sub guest_task {
         $parameters{timeout} = $seconds if $seconds;
         $parameters{forceStop} = 1 if $seconds && $is_vm;
     } elsif ($operation eq 'migrate') {
-        my ($target, $online) = @rest;
+        my ($target, $online, @options) = @rest;
+        %options = map { decode($_) } map { split /=/, $_, 2 } @options;
         $handler = 'migrate_vm';
         $module = 'PVE::API2::LXC' if !$is_vm;
         %parameters = (%parameters, target => $target, $is_vm ? (online => $online, force => 1, 'with-local-disks' => 1) : (online => 0));
@@ -107,7 +129,7 @@ sub guest_task {
     reset_process();
     load($module);
     enter_environment();
-    await_task($module->$handler(\%parameters));
+    await_task(call_handler($module, $handler, \%parameters, %options));
 }
 
 sub print_activity {

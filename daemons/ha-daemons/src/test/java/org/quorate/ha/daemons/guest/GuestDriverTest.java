@@ -9,7 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -44,6 +47,7 @@ class GuestDriverTest {
 
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final List<ProcessHandle> helpers = new ArrayList<>();
+    private final Map<String, String> versions = new HashMap<>();
     private long skippedNanos;
     private Path modules;
     private GuestProcesses processes;
@@ -76,6 +80,7 @@ class GuestDriverTest {
                 "a",
                 new PveMount(new LinuxMountPoint(root.resolve("etc/pve"))),
                 new ProxmoxPerl(directory, root.resolve("var/log/pve/tasks")),
+                node -> Optional.ofNullable(versions.get(node)),
                 processes,
                 () -> System.nanoTime() + skippedNanos,
                 lines::add);
@@ -191,6 +196,82 @@ class GuestDriverTest {
                         "LXC::Status vm_shutdown node=a timeout=60 vmid=ID",
                         "LXC migrate_vm node=a online=0 target=b vmid=ID",
                         "Qemu migrate_vm force=1 node=a online=1 target=b vmid=ID with-local-disks=1");
+    }
+
+    @Test
+    void optionsReachTheMigrationAsTextAndReplaceNoParameter() throws IOException {
+        assertThat(driver.move(VM, "b", true, Map.of("with-conntrack-state", "1", "skip-config-check", "0")))
+                .isTrue();
+        String text = "a=b + 100% $HOME '@{[ 1 ]}'";
+        Map<String, String> options =
+                Map.of("node", "b", "vmid", "1", "target", "c", "online", "1", "bwlimit", text, "skip-config-check", "");
+        assertThat(driver.move(CT, "b", true, options)).isTrue();
+        assertThat(calls())
+                .containsExactly(
+                        "Qemu migrate_vm force=1 node=a online=1 skip-config-check=0 target=b vmid=ID"
+                                + " with-conntrack-state=1 with-local-disks=1",
+                        "LXC migrate_vm bwlimit=" + text + " node=a online=0 skip-config-check= target=b vmid=ID");
+    }
+
+    @Test
+    void anOlderProxmoxMigratesWithoutTheOptionsThatItLacks() throws IOException {
+        Files.createFile(Files.createDirectories(root.resolve("run")).resolve("proxmox-8"));
+        Map<String, String> options = Map.of("with-conntrack-state", "1", "(.*", "1", "bwlimit", "5");
+        configure(VM, "lock: suspended\n");
+        assertFails(() -> driver.move(VM, "b", true, options), "VM is locked (suspended)");
+        configure(VM, "");
+        assertThat(driver.move(VM, "b", true, options)).isTrue();
+        assertThat(calls())
+                .hasSize(2)
+                .containsOnly("Qemu migrate_vm bwlimit=5 force=1 node=a online=1 target=b vmid=ID with-local-disks=1");
+        assertThat(lines).anyMatch(line -> line.startsWith("leaving out the option 'with-conntrack-state'"));
+    }
+
+    @Test
+    void aGuestWithAnIdentityIsRefusedOnlyFromANewNodeToAnOldOne() throws IOException {
+        configure(VM, "cores: 1\r\nmeta: creation-qemu=10.0.2,rtime=1,uid=abcdefghijklmnopq234\r\n");
+        assertThat(driver.moveRefusal(VM, "b", true)).isEmpty();
+        versions.put("b", "9.2.32");
+        assertThat(driver.moveRefusal(VM, "b", true)).isPresent();
+        versions.put("a", "9.3.1");
+        assertThat(driver.moveRefusal(VM, "b", true))
+                .contains("node 'b' runs Proxmox VE 9.2.32, keeping the guest identity requires 9.2.33 or newer"
+                        + " - upgrade the node first");
+        for (String version : List.of("9.2.33", "9.10.0", "10.0.0~3")) {
+            versions.put("b", version);
+            assertThat(driver.moveRefusal(VM, "b", true)).isEmpty();
+        }
+        versions.putAll(Map.of("a", "9.2.32", "b", "8.4.1"));
+        assertThat(driver.moveRefusal(VM, "b", true)).isEmpty();
+
+        versions.put("a", "9.3.1");
+        configure(VM, "#meta: uid=a\nmeta: ctime=1\n\n[before]\nmeta: uid=abcdefghijklmnopq234\n");
+        assertThat(driver.moveRefusal(VM, "b", true)).isEmpty();
+    }
+
+    @Test
+    void aGuestThatTheStopWouldGiveAnIdentityIsRefusedWhileItRuns() throws IOException {
+        versions.putAll(Map.of("a", "9.3.1", "b", "9.2.3"));
+        configure(CT, "cores: 1\n\n[pve:pending]\ncores: 2\n");
+        assertThat(driver.moveRefusal(CT, "b", true)).isEmpty();
+        driver.start(CT);
+        assertThat(driver.moveRefusal(CT, "b", true)).isPresent();
+        driver.stop(CT, OptionalInt.of(0));
+
+        driver.start(VM);
+        for (String section : List.of("[PENDING]\ndelete: net0\n", "[special:fleecing]\nfleecing-images: a:b")) {
+            configure(VM, "cores: 1\n\n" + section);
+            assertThat(driver.moveRefusal(VM, "b", false)).isPresent();
+            assertThat(driver.moveRefusal(VM, "b", true)).isEmpty();
+        }
+        versions.put("a", "9.2.3");
+        assertThat(driver.moveRefusal(VM, "b", false)).isEmpty();
+        versions.remove("a");
+        assertThat(driver.moveRefusal(VM, "b", false)).isEmpty();
+
+        versions.put("a", "9.3.1");
+        configure(VM, "cores: 1\n\n[PENDING]\n\n[pending-work]\ncores: 2\n");
+        assertThat(driver.moveRefusal(VM, "b", false)).isEmpty();
     }
 
     @Test
