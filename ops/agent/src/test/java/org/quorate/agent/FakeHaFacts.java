@@ -59,6 +59,7 @@ public final class FakeHaFacts {
                         List.of(service),
                         List.of(),
                         usesLeases ? new HaLeaseFacts(20, 5413, false, true, false) : null,
+                        List.of(),
                         List.of()),
                 "",
                 List.of(new HaFacts.Event(nowMs - 200_000_000, HaFacts.Event.RESET, "error", "reset")));

@@ -243,7 +243,8 @@ record DashboardFactsFixture(int size, boolean isBroken, String stem, boolean ha
                         services,
                         List.of(),
                         null,
-                        List.of(rule)),
+                        List.of(rule),
+                        List.of()),
                 "",
                 List.of(start));
     }

@@ -28,6 +28,7 @@ import org.quorate.ha.status.ServiceState;
  * @param problems the files that cannot be read, and the sections and rules that the manager ignores
  * @param leases {@code null} if no node has announced a guard, and from a release without leases
  * @param rules at most {@link #MAX_SERVICES} rules; {@code null} from an earlier release
+ * @param notUnderstood the commands, options and states that the master has not understood within the last day, oldest first
  */
 public record HaClusterState(
         long configuredMs,
@@ -42,7 +43,8 @@ public record HaClusterState(
         List<Service> services,
         List<String> problems,
         @Nullable HaLeaseFacts leases,
-        @Nullable List<HaRuleFacts> rules) {
+        @Nullable List<HaRuleFacts> rules,
+        List<Ignored> notUnderstood) {
     /** The limit keeps the answer of a node small, because every node sends the list. */
     public static final int MAX_SERVICES = 500;
 
@@ -75,8 +77,16 @@ public record HaClusterState(
                 services,
                 problems,
                 null,
+                List.of(),
                 List.of());
     }
+
+    /**
+     * Something that the master has not understood.
+     *
+     * @param text what it was, and what the master did about it
+     */
+    public record Ignored(long atMs, String text) {}
 
     /**
      * A node and its local resource manager (LRM).

@@ -129,7 +129,10 @@ public final class HealthFacts {
                         .toList(),
                 all.problems().stream().limit(1).map(HealthFacts::hide).toList(),
                 all.leases(),
-                null);
+                null,
+                all.notUnderstood().stream()
+                        .map(each -> new HaClusterState.Ignored(each.atMs(), hide(each.text())))
+                        .toList());
     }
 
     private static HaClusterState.Node haNode(HaClusterState.Node all) {

@@ -199,7 +199,10 @@ final class HaFileSummary {
                         .map(HaFileSummary::shortened)
                         .toList(),
                 leases(fencing),
-                rules(listed)));
+                rules(listed),
+                manager.notUnderstood.stream()
+                        .map(each -> new HaClusterState.Ignored(1000 * each.atSeconds(), each.text() + "; " + each.outcome()))
+                        .toList()));
     }
 
     ManagerStatus managerStatus() {

@@ -37,6 +37,7 @@ import org.quorate.ha.status.LrmStatusJson;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.NotUnderstood;
 import org.quorate.ha.status.QuorumRelaxation;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
@@ -91,6 +92,18 @@ class HaFilesProbeTest {
                 """;
         assertThat(new HaFileSummary(Map.of("priv/ha-fence-devices.cfg", devices), List.of()).unprovableOff())
                 .containsExactly("a");
+    }
+
+    @Test
+    void whatTheMasterDidNotUnderstandBecomesAFact() throws IOException {
+        write("ha/resources.cfg", "vm: 100\n\tboot-weight 3\n");
+        manager.fencing = new FencingReport(QuorumRelaxation.NONE, new TreeMap<>(), new TreeSet<>());
+        manager.notUnderstood = List.of(new NotUnderstood(990, "the command 'x'", "it was not carried out"));
+        write("ha/manager_status", ManagerStatusJson.format(manager));
+        HaClusterState state = read().orElseThrow();
+        assertThat(state.notUnderstood())
+                .containsExactly(new HaClusterState.Ignored(990_000, "the command 'x'; it was not carried out"));
+        assertThat(state.problems()).singleElement().asString().contains("boot-weight");
     }
 
     @Test
