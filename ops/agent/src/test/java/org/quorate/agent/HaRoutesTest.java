@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +70,16 @@ class HaRoutesTest {
                         "migrate vm:100 n2\nenable-node-maintenance n1\ndisable-node-maintenance n1\ndisarm-ha ignore\n");
         assertThat(service.asRoot("POST /quorate/ha/nodes/n1/confirm-off", "").reason())
                 .contains("is a member");
+    }
+
+    @Test
+    void aMigrationTakesProxmoxsOptions() throws IOException {
+        for (String node : List.of("n1", "n2")) {
+            service.put("/etc/pve/nodes/" + node + "/lrm_status", "{\"quorate\": {\"guard\": \"armed\", \"features\": 4}}");
+        }
+        call("POST /cluster/ha/resources/100/migrate", "node=n2&with-conntrack-state=1&skip-config-check=0");
+        assertThat(service.text("/etc/pve/ha/crm_commands"))
+                .isEqualTo("{'node':'n2','options':{'with-conntrack-state':'1'},'sid':'vm:100','task':'migrate'}\n".replace('\'', '"'));
     }
 
     @Test

@@ -106,7 +106,7 @@ class HaActionTest {
         files.write("ha/rules.cfg", "resource-affinity: apart\n\tresources vm:100,ct:101\n\taffinity negative\n");
         assertThatThrownBy(() -> send("ha-move sid=vm:100 node=n2")).hasMessageContaining("in negative affinity");
         files.write("ha/rules.cfg", "node-affinity: home\n\tresources vm:100\n\tnodes n1\n\tstrict 1\n");
-        assertThatThrownBy(() -> send("ha-move sid=vm:100 node=n2")).hasMessageContaining("would move it back");
+        assertThatThrownBy(() -> send("ha-move sid=vm:100 node=n2")).hasMessageContaining("not allowed on target node");
         assertThat(send("ha-maintenance node=n1 verb=begin").path("question").asText())
                 .startsWith("No other node can take vm:100");
     }
@@ -175,7 +175,7 @@ class HaActionTest {
         files.setStatus(status -> status.disarm = new Disarm("freeze", true));
         assertThat(send("ha-state sid=vm:100 state=stopped").path("question").asText())
                 .startsWith("HA is disarmed");
-        assertThatThrownBy(() -> send("ha-maintenance node=n1 verb=begin")).hasMessageEndingWith("arm it first");
+        assertThatThrownBy(() -> send("ha-maintenance node=n1 verb=begin")).hasMessageContaining("HA stack is disarmed");
         files.setStatus(status -> status.timestamp = 1L);
         assertThat(send("ha-arm").path("question").asText()).startsWith("No HA master is active");
     }

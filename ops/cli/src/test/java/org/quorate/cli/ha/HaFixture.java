@@ -61,6 +61,7 @@ public final class HaFixture {
     List<Integer> ring = List.of(1, 2);
     List<PmxcfsControl.AwaitedNode> awaited = List.of();
     PmxcfsControl.Freshness freshness = new PmxcfsControl.Freshness("", Map.of());
+    final Map<String, String> proxmoxVersions = new TreeMap<>();
     Runnable duringPause = () -> {};
     Optional<String> openSharedStorage = Optional.empty();
     HaHost.StorageExaminer storage = (_, _) -> List.of();
@@ -257,6 +258,11 @@ public final class HaFixture {
             @Override
             public Freshness freshness() {
                 return freshness;
+            }
+
+            @Override
+            public String versionInfo(String node) {
+                return proxmoxVersions.containsKey(node) ? "{\"version\":\"" + proxmoxVersions.get(node) + "\"}" : "";
             }
 
             @Override

@@ -47,10 +47,11 @@ final class RecordedHaCallsTest {
         assertThat(calls).isEqualTo(93);
     }
 
-    /** Proxmox does not say that its master will refuse these moves. */
+    /** Proxmox does not say that its master will refuse these moves, and queues one that it has reported as failed. */
     private static String withWarningsOfMoves(String recording) {
         String refusal = ", and the master refuses a move to a node that is not online\n";
         return recording
+                .replace("1|migrate vm:101 node2\n", "")
                 .replace(
                         " migrate vm:101 node3\n",
                         " migrate vm:101 node3\n2|warning: node 'node3' has the state 'maintenance'" + refusal)
@@ -87,8 +88,8 @@ final class RecordedHaCallsTest {
                                 1|\tresources vm:101,vm:102
                                 1|
                                 1|node-affinity: mixed
-                                1|\tresources vm:101,systemd:nginx
                                 1|\tnodes node1
+                                1|\tresources systemd:nginx,vm:101
                                 1|\tweight 3
                                 """)
                         .replace("2|delete ha rule failed: unknown section type ''\nrc=255", "rc=0");

@@ -1,19 +1,31 @@
 package org.quorate.management.ha;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.quorate.ha.HaException;
+import org.quorate.ha.PveManagerVersion;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.placement.CompiledRules;
+import org.quorate.ha.placement.MoveBlocker;
 import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.LeaseReport;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.MoveCommand;
+import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.management.OperationException;
@@ -24,15 +36,20 @@ import org.quorate.management.peer.ApiJson;
 
 /** Queues commands for the master, and records confirmations. Nothing here waits for the master. */
 record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
+    /** The first pve-manager whose HA manager reads the options of a migration. */
+    private static final String FIRST_WITH_OPTIONS = "9.2.31";
+
     void queue(String command) {
         files.change("", () -> files.store.queueCommand(command));
     }
 
-    /** Queues {@code migrate} or {@code relocate}, and returns the partners that move along or are in the way. */
+    /** Queues {@code migrate} or {@code relocate}, unless a rule forbids it, and returns the services that move along or are in the way. */
     ObjectNode move(String task, ValidatedParameters parameters) {
         String sid = managedService(parameters);
         String node = parameters.text("node");
-        SortedMap<String, ServiceEntry> entries = files.store.readManagerStatus().services;
+        Map<String, String> options = options(sid, parameters);
+        ManagerStatus status = files.store.readManagerStatus();
+        SortedMap<String, ServiceEntry> entries = status.services;
         CompiledRules rules = files.compiledRules();
         boolean movesHostService = ServiceIds.isHostService(sid)
                 || rules.positivePartners(sid).stream().anyMatch(ServiceIds::isHostService);
@@ -51,17 +68,79 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
                 .filter(partner -> entries.containsKey(partner))
                 .forEach(partner ->
                         result.withArrayProperty("comigrated-resources").add(partner));
-        for (String partner : rules.negativePartners(sid)) {
-            ServiceEntry entry = entries.get(partner);
-            if (entry != null && entry.staysOn(node)) {
-                result.withArrayProperty("blocking-resources")
-                        .addObject()
-                        .put("sid", partner)
-                        .put("cause", "resource-affinity");
+        for (MoveBlocker blocker : blockers(status, rules, sid, node)) {
+            result.withArrayProperty("blocking-resources")
+                    .addObject()
+                    .put("sid", blocker.sid())
+                    .put("cause", blocker.cause());
+        }
+        if (!result.has("blocking-resources")) {
+            queue(new MoveCommand(task, sid, node, understoodOf(options, status)).line());
+        }
+        return result;
+    }
+
+    /** Returns the options that are on. */
+    private static Map<String, String> options(String sid, ValidatedParameters parameters) {
+        Map<String, String> options = new TreeMap<>();
+        for (String name : List.of(MoveCommand.CONNTRACK, MoveCommand.SKIP_CONFIG_CHECK)) {
+            if (parameters.isOn(name)) {
+                HaException.require(
+                        MoveCommand.isKnownOption(sid, name, "1"),
+                        "the migration of '" + sid + "' does not have the option '" + name + "'");
+                options.put(name, "1");
             }
         }
-        queue(task + ' ' + sid + ' ' + node);
-        return result;
+        return options;
+    }
+
+    /**
+     * Returns the options, or none if a manager may not know them. An older master would drop the whole command, and any member can have
+     * become the master by the time that it is read.
+     */
+    private Map<String, String> understoodOf(Map<String, String> options, ManagerStatus status) {
+        for (Map.Entry<String, Boolean> member : files.members.presence().entrySet()) {
+            String node = member.getKey();
+            if (!options.isEmpty() && (member.getValue() || node.equals(status.masterNode)) && !knowsOptions(node)) {
+                console.warn("warning: the migration goes without " + String.join(" and ", options.keySet())
+                        + ", because the HA manager of node '" + node + "' is too old for options, or its version is unknown");
+                return Map.of();
+            }
+        }
+        return options;
+    }
+
+    private boolean knowsOptions(String node) {
+        LrmStatus lrm = files.lrmStatus(node);
+        if (lrm.guard() != null) {
+            return lrm.knowsMigrationOptions();
+        }
+        String version = ApiJson.parse(host.pmxcfs().versionInfo(node).getBytes(UTF_8)).path("version").asText();
+        return !PveManagerVersion.isBelow(version, FIRST_WITH_OPTIONS);
+    }
+
+    /** The master ignores a move to the present node, so a script that repeats its command gets no error. */
+    private List<MoveBlocker> blockers(ManagerStatus status, CompiledRules rules, String sid, String node) {
+        if (status.servicesOn(node).containsKey(sid)) {
+            return List.of();
+        }
+        Resource resource = requireNonNull(files.store.readResources().bySid().get(sid));
+        return MoveBlocker.of(
+                status,
+                rules,
+                sid,
+                node,
+                files.store.readGroups().apply(resource).failback(),
+                other -> canHost(other, sid, rules));
+    }
+
+    /** Returns whether the master would fail the service and its partners back to this node. If not, its priority blocks no move. */
+    private boolean canHost(String node, String sid, CompiledRules rules) {
+        HaSnapshot snapshot = files.snapshot();
+        Map<String, SortedSet<String>> objections = files.store.readObjections().nodesByService();
+        return Stream.concat(Stream.of(sid), rules.positivePartners(sid).stream())
+                .allMatch(each -> !objections.getOrDefault(each, new TreeSet<>()).contains(node)
+                        && new PlacementExplanation(files, snapshot, each).isFit(node));
     }
 
     /** The service would be stopped here, fail there, and come back. */
@@ -134,7 +213,28 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         if (!files.members.presence().containsKey(node)) {
             throw unknown(node);
         }
-        queue((isOn ? "enable" : "disable") + "-node-maintenance " + node);
+        if (isOn) {
+            requireMaintenancePossible(node);
+        }
+        queue(maintenanceCommand(node, isOn));
+    }
+
+    static String maintenanceCommand(String node, boolean isOn) {
+        return (isOn ? "enable" : "disable") + "-node-maintenance " + node;
+    }
+
+    /** The master would ignore the request, and the operator would take the node for empty. */
+    private void requireMaintenancePossible(String node) {
+        // The queue is read first, so that a command which the master takes meanwhile is not missed.
+        boolean isArming = files.store.isQueued("arm-ha");
+        ManagerStatus status = files.store.readManagerStatus();
+        String refusal = "cannot enable maintenance mode for node '" + node + "' - ";
+        HaException.require(
+                status.disarm == null || isArming,
+                refusal + "HA stack is disarmed; run 'ha-manager crm-command arm-ha' first");
+        HaException.require(status.nodes.containsKey(node), refusal + "no HA master has seen the node yet");
+        HaException.require(
+                status.isOnline(node) || status.stateOf(node) == NodeState.MAINTENANCE, refusal + "node is not online");
     }
 
     private static HaException unknown(String node) {

@@ -149,8 +149,11 @@ public final class DryRunForecast {
         return "cannot %s resource '%s' to node '%s':\n".formatted(task, sid, node)
                 + move.path("blocking-resources")
                         .valueStream()
-                        .map(partner -> "\n- resource '%s' on target node '%s' in negative affinity with resource '%s'"
-                                .formatted(partner.path("sid").asText(), node, sid))
+                        .map(blocker -> blocker.path("sid").asText())
+                        .map(blocker -> blocker.equals(sid)
+                                ? "\n- resource '%s' not allowed on target node '%s'".formatted(sid, node)
+                                : "\n- resource '%s' on target node '%s' in negative affinity with resource '%s'"
+                                        .formatted(blocker, node, sid))
                         .collect(Collectors.joining());
     }
 }

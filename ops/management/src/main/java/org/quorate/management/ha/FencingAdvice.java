@@ -14,7 +14,7 @@ import org.quorate.ha.status.QuorumRelaxation;
 public final class FencingAdvice {
     private FencingAdvice() {}
 
-    /** Returns one paragraph for each fault of the configuration, and for each obstacle unless Proxmox's master wrote the status. */
+    /** Returns one paragraph for each fault of the configuration or of a command, and for each obstacle unless Proxmox's master wrote the status. */
     public static List<String> warnings(HaSnapshot snapshot) {
         if (snapshot.isStale()) {
             return snapshot.freshness().warning().stream().toList();
@@ -23,6 +23,10 @@ public final class FencingAdvice {
         List<String> warnings = new ArrayList<>(SecondCopies.warnings(snapshot));
         staleFiles(snapshot).ifPresent(warnings::add);
         warnings.addAll(snapshot.configProblems());
+        snapshot.status().notUnderstood.stream()
+                .filter(each -> !each.hasExpired(snapshot.now().toEpochSecond()))
+                .forEach(each -> warnings.add("On " + new HaStatusEntries(snapshot).time(each.atSeconds())
+                        + ", the HA master did not understand " + each.text() + "; " + each.outcome() + '.'));
         if (report == null) {
             return warnings;
         }

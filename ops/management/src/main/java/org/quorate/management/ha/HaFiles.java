@@ -266,6 +266,9 @@ final class HaFiles {
     }
 
     HaSnapshot snapshot() {
+        Set<String> maintenanceQueued = members.presence().keySet().stream()
+                .filter(node -> store.isQueued(CommandOperations.maintenanceCommand(node, true)))
+                .collect(Collectors.toSet());
         ManagerStatus status = store.readManagerStatus();
         SortedMap<String, LrmStatus> lrms = new TreeMap<>();
         shownNodes(status).forEach(node -> lrms.put(node, lrmStatus(node)));
@@ -289,6 +292,7 @@ final class HaFiles {
                 lrms.keySet().stream()
                         .filter(node -> isConfirmedOff(node, lrms.getOrDefault(node, LrmStatus.MISSING)))
                         .collect(Collectors.toSet()),
+                maintenanceQueued,
                 new ConfigurationReader(path -> host.files().read(path).orElse(""), _ -> {}).problems(),
                 members.isQuorate() ? StaleFiles.notice(host.pmxcfs()) : Optional.empty(),
                 slowFailover(store.readOptions()),
@@ -308,7 +312,7 @@ final class HaFiles {
     }
 
     /** One node's damaged file must not hide the state of the others. */
-    private LrmStatus lrmStatus(String node) {
+    LrmStatus lrmStatus(String node) {
         try {
             LrmStatus status = store.readLrmStatus(node);
             if (status.equals(LrmStatus.MISSING) && members.presence().containsKey(node)) {

@@ -10,6 +10,7 @@ import org.quorate.ha.ResourceType;
 import org.quorate.ha.ValueSyntax;
 import org.quorate.ha.config.PropertyValues;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.status.MoveCommand;
 import org.quorate.management.ParameterFormat;
 import org.quorate.management.ParameterSchema;
 
@@ -65,6 +66,7 @@ final class HaParameters {
     static final ParameterSchema OF_GROUP = ParameterSchema.NONE.required("group", ID.upTo(MAX_ID_CHARACTERS));
 
     static final ParameterSchema MOVE = OF_SID.required("node", ParameterFormat.NODE);
+    static final ParameterSchema MIGRATION = MOVE.flag(MoveCommand.CONNTRACK).flag(MoveCommand.SKIP_CONFIG_CHECK);
     static final ParameterSchema RULE_FILTER =
             ParameterSchema.NONE.optional("type", RULE_TYPE).optional("resource", SID);
 

@@ -45,7 +45,7 @@ public enum HaRequest {
     MIGRATE(
             "POST /cluster/ha/resources/{sid}/migrate",
             RequestSummary.object("Ask the master to migrate a service"),
-            HaParameters.MOVE),
+            HaParameters.MIGRATION),
     RELOCATE(
             "POST /cluster/ha/resources/{sid}/relocate",
             RequestSummary.object("Ask the master to stop a service and start it on another node"),

@@ -24,6 +24,7 @@ import org.quorate.management.spi.PmxcfsControl;
  * @param scheduler the scheduler that datacenter.cfg names
  * @param nodesWithFenceDevice the nodes that the master can switch off
  * @param confirmedOff the absent nodes whose confirmation counts on this node
+ * @param maintenanceQueued the nodes for which a request for maintenance waits for the master
  * @param configProblems the lines of the configuration that cannot be read, and what the manager does about them
  * @param staleFiles for which nodes writes wait and how to end that, or nothing if they do not wait for newer files
  * @param slowFailover the real failover time and its cure, or nothing if the ring's timeouts allow the one that is set
@@ -39,6 +40,7 @@ public record HaSnapshot(
         Set<String> nodesWithFenceDevice,
         int leasePort,
         Set<String> confirmedOff,
+        Set<String> maintenanceQueued,
         List<String> configProblems,
         Optional<String> staleFiles,
         Optional<String> slowFailover,

@@ -62,7 +62,7 @@ public record HaStatusEntries(HaSnapshot snapshot) {
                 .put("status", status);
     }
 
-    private String time(long timestamp) {
+    String time(long timestamp) {
         // A damaged file can have any number.
         return CTIME.format(Instant.ofEpochSecond(Math.clamp(timestamp, 0, 1L << 37))
                 .atZone(snapshot.now().getZone()));
@@ -98,7 +98,10 @@ public record HaStatusEntries(HaSnapshot snapshot) {
         ManagerStatus status = snapshot.status();
         long timestamp = Objects.requireNonNullElse(status.timestamp, 0L);
         String disarm = status.disarm == null ? "" : " - " + disarmText(status.disarm);
-        String scheduler = snapshot.scheduler().equals("basic") ? "" : " - " + snapshot.scheduler() + " load CRS";
+        String imbalance = status.imbalance == null
+                ? ""
+                : String.format(Locale.ROOT, " (load imbalance: %.1f%%)", 100 * status.imbalance);
+        String scheduler = snapshot.scheduler().equals("basic") ? "" : " - " + snapshot.scheduler() + " load CRS" + imbalance;
         return masterState()
                 .map(state -> status.masterNode + " (" + state + ", " + time(timestamp) + ')' + disarm + scheduler)
                 .map(text -> entry("master", "master", status.masterNode, text).put("timestamp", timestamp));
@@ -186,7 +189,9 @@ public record HaStatusEntries(HaSnapshot snapshot) {
         return lrmState(node)
                 .map(state -> node + " (" + state + ", " + protection + ", " + time(timestamp) + ')')
                 .map(text -> entry("lrm:" + node, "lrm", node, text).put("timestamp", timestamp))
-                .orElseGet(() -> entry("lrm:" + node, "lrm", node, node + " (unable to read lrm status)"));
+                .orElseGet(() -> entry("lrm:" + node, "lrm", node, node + " (unable to read lrm status)"))
+                .put("maintenance-requested", snapshot.status().isMaintenanceRequested(node) ? 1 : 0)
+                .put("maintenance-request-queued", snapshot.maintenanceQueued().contains(node) ? 1 : 0);
     }
 
     /** Returns the services that the master knows, and then those that are only configured. */

@@ -50,7 +50,7 @@ final class PlacementExplanation {
         // The scheduler only ranks the candidates, so no load figures are needed.
         this.usage = new Usage(snapshot.status(), "basic", () -> LoadFigures.NONE, new UnusedLog());
         this.selector = new NodeSelector(
-                snapshot.status(), rules, usage, (_, node) -> unfitness(node).isEmpty());
+                snapshot.status(), rules, usage, (_, node) -> isFit(node));
     }
 
     /** Returns a sentence for each rule that names the service or holds for it. */
@@ -201,7 +201,7 @@ final class PlacementExplanation {
         }
         boolean isOutranked = rule != null
                 && usage.onlineNodes().stream()
-                        .filter(other -> unfitness(other).isEmpty())
+                        .filter(this::isFit)
                         .anyMatch(other -> rule.priorityOf(other) > rule.priorityOf(node));
         if (rule != null && isOutranked && !rule.positive()) {
             return "avoided by the rule '" + rule.id() + "' while another node is available";
@@ -209,6 +209,10 @@ final class PlacementExplanation {
         return isOutranked
                 ? "allowed, but a node of higher priority is online"
                 : "allowed, but it must be together with " + String.join(", ", rules.positivePartners(sid));
+    }
+
+    boolean isFit(String node) {
+        return unfitness(node).isEmpty();
     }
 
     /** Returns why Quorate's master gives the node no service. Proxmox's master does not ask. */

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.ha.ServiceIds;
 import org.quorate.management.OperatorConsole;
+import org.quorate.management.ha.DryRunForecast;
 import org.quorate.management.ha.HaHost;
 import org.quorate.management.ha.HaOperations;
 import org.quorate.management.ha.HaRequest;
@@ -40,7 +41,10 @@ record TurnCommands(ManagedHost host, OperatorConsole log, StepWatch watch) {
     private void request(RollingState state, HaRequest request, Map<String, String> parameters) throws IOException {
         // The checks take seconds, in which the operator may have paused the operation.
         if (isStored(state)) {
-            JsonNode _ = new HaOperations(HaHost.of(host), log).run(request, parameters);
+            JsonNode result = new HaOperations(HaHost.of(host), log).run(request, parameters);
+            if (result.has("blocking-resources")) {
+                log.warn(DryRunForecast.refusalOfMove(request, result));
+            }
         }
         watch.unsettle();
     }
