@@ -245,13 +245,14 @@ final class SectionReader {
 
     /**
      * Proxmox gives guests new keys without notice, and starts and stops a guest by writing its section. If such a key were damage, an
-     * upgrade of Proxmox would leave the guest impossible to stop. A key that resembles a known one is a typing error instead.
+     * upgrade of Proxmox would leave the guest impossible to stop. Likewise, a strict rule would no longer keep a recovery off the
+     * nodes that it forbids. A key that resembles a known one is a typing error instead.
      */
     private boolean mayBeNewInProxmox(String key) {
-        return format == SectionFormat.RESOURCES
+        return (format == SectionFormat.RESOURCES || format == SectionFormat.RULES)
                 && WORD.matcher(key).matches()
                 && !format.types().contains(key)
-                && !resembles(key, RESOURCE_KEYS);
+                && !resembles(key, format == SectionFormat.RULES ? keys() : RESOURCE_KEYS);
     }
 
     private void close(boolean mayBeTruncated) {

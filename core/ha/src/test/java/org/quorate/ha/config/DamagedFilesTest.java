@@ -338,6 +338,34 @@ class DamagedFilesTest {
     }
 
     @Test
+    void aRuleWithANewKeyOfProxmoxStillBindsARecovery() {
+        edit(UNITS, GOOD);
+        edit(RULES, avoiding("n1,n2", 1) + "\tweight 3\n");
+        assertThat(cluster.runningOn(WEB)).containsExactly("n1");
+        assertThat(cluster.log).anyMatch(line -> line.contains("'weight': unknown property type"));
+        cluster.node("n1").powerOff();
+        cluster.run(400);
+        assertThat(cluster.runningOn(WEB)).containsExactly("n3");
+    }
+
+    @Test
+    void theMigrationOfGroupsKeepsNewKeysAndWaitsForOneInAGroup() {
+        String rule = "node-affinity: home\n\tnodes n1\n\tresources vm:101\n\tweight 3\n\n";
+        String group = "group: old\n\tnodes n1\n";
+        Stream.of("vm:100", "vm:101").forEach(sid -> cluster.add(sid, "n1"));
+        cluster.write(GUESTS, "vm: 100\n\tgroup old\n\tboot-weight 3\n\nvm: 101\n");
+        cluster.write(RULES, rule);
+        cluster.write(SectionFormat.GROUPS.path(), group + "\tweight 3\n");
+        cluster.run(200);
+        assertThat(cluster.read(SectionFormat.GROUPS.path())).contains(group + "\tweight 3\n");
+
+        cluster.write(SectionFormat.GROUPS.path(), group);
+        cluster.run(200);
+        assertThat(cluster.read(GUESTS)).contains("vm: 100\n\tboot-weight 3\n\nvm: 101\n\n");
+        assertThat(cluster.read(RULES).orElseThrow()).contains(rule, "ha-group-old");
+    }
+
+    @Test
     void theBalancerLeavesAnExemptGuestAndItsPartnerAlone() {
         Load node = new Load(0, 8, 0, 8000);
         Load guest = new Load(2, 2, 2000, 2000);

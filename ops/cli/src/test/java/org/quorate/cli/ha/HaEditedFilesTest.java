@@ -6,6 +6,7 @@ import static org.quorate.cli.ha.HaFixture.WEB;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.ha.status.LrmStatus;
@@ -93,5 +94,34 @@ class HaEditedFilesTest {
         assertThat(cluster.refusal("set " + WEB + " --check-interval 5")).contains("does not know the property");
         assertThat(cluster.refusal("rules add node-affinity off --affinity negative --nodes node3 --resources " + WEB))
                 .contains("'node2' is an older release");
+    }
+
+    @Test
+    void whatANewerProxmoxHasWrittenSurvivesEveryCommandAndIsShown() throws IOException {
+        Map<String, String> unknown = Map.of(
+                "ha/resources.cfg", "vm: 100\n\tboot-weight 3\n\nvm: 101\n\tstate hibernated\n\npod: 7\n\treplicas 2\n\n",
+                "ha/rules.cfg", "node-affinity: home\n\tnodes node1\n\tresources vm:100\n\tweight 3\n\nzone: east\n\tracks 1,2\n\n",
+                "ha/fence.cfg", "device pdu fence_apc ip=192.0.2.9\n");
+        for (Map.Entry<String, String> file : unknown.entrySet()) {
+            cluster.write(file.getKey(), file.getValue());
+        }
+        cluster.output("add vm:102");
+        cluster.output("set vm:100 --comment x");
+        cluster.output("set vm:100 --delete comment");
+        cluster.output("rules set node-affinity home --resources vm:100,vm:102");
+        cluster.output("rules add node-affinity other --nodes node3 --resources " + DB);
+        cluster.output("rules remove other");
+        cluster.output("remove vm:102");
+        for (Map.Entry<String, String> file : unknown.entrySet()) {
+            assertThat(cluster.read(file.getKey())).isEqualTo(file.getValue());
+        }
+        assertThat(cluster.output("status")).contains("boot-weight", "hibernated", "'pod'", "'weight'", "'zone'");
+        assertThat(cluster.output("explain vm:100")).contains("The rule 'home' prefers node1.");
+
+        String groups = "group: old\n\tnodes node1\n\tweight 3\n\n";
+        cluster.write("ha/groups.cfg", groups + "group: other\n\tnodes node2\n");
+        cluster.output("groupremove other");
+        assertThat(cluster.read("ha/groups.cfg")).isEqualTo(groups);
+        assertThat(cluster.output("status")).contains("groups.cfg line 3");
     }
 }
