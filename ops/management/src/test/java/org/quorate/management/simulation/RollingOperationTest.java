@@ -75,6 +75,24 @@ class RollingOperationTest extends RollingTestBase {
         assertThat(ha().servicesOn("a")).isEmpty();
     }
 
+    @Test
+    void aGroupThatARuleKeepsAwayDoesNotHoldUpTheTurn() {
+        startWithAPair("");
+        runUntil(cluster, () -> ha().servicesOn("a").isEmpty());
+        write("ha/rules.cfg", """
+                resource-affinity: pair
+                \taffinity positive
+                \tresources vm:500,vm:501
+
+                node-affinity: home
+                \tnodes b
+                \tresources vm:500
+                """);
+        ends(Status.DONE, "");
+        assertThat(ha().servicesOn("b")).containsKeys("vm:500", "vm:501");
+        assertThat(cluster.transcript).anyMatch(line -> line.contains("not allowed on target node 'a'"));
+    }
+
     private void pinToA() {
         write("ha/rules.cfg", "node-affinity: pin\n\tnodes a\n\tresources vm:500\n\tstrict 1\n");
     }
