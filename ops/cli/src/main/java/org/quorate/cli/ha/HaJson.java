@@ -18,6 +18,7 @@ import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.status.ServiceEntry;
 import org.quorate.management.ha.FencingAdvice;
 import org.quorate.management.ha.HaRequest;
 import org.quorate.management.ha.HaSnapshot;
@@ -76,7 +77,7 @@ final class HaJson {
                     .put("state", entries.serviceState(sid))
                     .put(
                             "crm_state",
-                            snapshot.entry(sid).map(entry -> entry.state.word()).orElse(null))
+                            snapshot.entry(sid).map(ServiceEntry::stateWord).orElse(null))
                     .put(
                             "request_state",
                             snapshot.resource(sid)

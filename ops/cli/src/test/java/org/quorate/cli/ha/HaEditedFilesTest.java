@@ -124,4 +124,11 @@ class HaEditedFilesTest {
         assertThat(cluster.read("ha/groups.cfg")).isEqualTo(groups);
         assertThat(cluster.output("status")).contains("groups.cfg line 3");
     }
+
+    @Test
+    void aStateOfANewerMasterIsShownAsItIs() throws IOException {
+        cluster.write(PveStore.MANAGER_STATUS, cluster.read(PveStore.MANAGER_STATUS).replace("\"started\"", "\"hibernating\""));
+        assertThat(cluster.output("status")).contains(WEB + " (node1, hibernating)");
+        assertThat(cluster.output("status --json")).contains("\"crm_state\":\"hibernating\"");
+    }
 }

@@ -256,7 +256,7 @@ final class HaFileSummary {
                 : new HaClusterState.Service(
                         resource.sid(),
                         entry.node,
-                        entry.shownState().word(),
+                        Objects.requireNonNullElse(entry.unknownState, entry.shownState().word()),
                         requested,
                         entry.running,
                         Objects.requireNonNullElse(entry.target, ""),

@@ -233,7 +233,7 @@ public record HaStatusEntries(HaSnapshot snapshot) {
         return switch (entry.state) {
             case STOPPED -> isWanted ? "starting" : resource.state().word();
             case STARTED -> entry.isFailing ? "error" : !entry.running ? "starting" : isWanted ? "started" : "stopping";
-            case ERROR -> resource.state() == RequestedState.DISABLED ? "clearing error flag" : "error";
+            case ERROR -> resource.state() == RequestedState.DISABLED ? "clearing error flag" : entry.stateWord();
             default -> entry.state.word();
         };
     }
@@ -324,7 +324,7 @@ public record HaStatusEntries(HaSnapshot snapshot) {
         if (!failures(sid).isEmpty()) {
             json.set("failures", failuresJson(sid));
         }
-        snapshot.entry(sid).ifPresent(entry -> json.put("crm_state", entry.state.word()));
+        snapshot.entry(sid).ifPresent(entry -> json.put("crm_state", entry.stateWord()));
         snapshot.resource(sid)
                 .ifPresent(
                         resource -> json.put("request_state", resource.state().word())
