@@ -75,11 +75,13 @@ class HaRoutesTest {
     @Test
     void aMigrationTakesProxmoxsOptions() throws IOException {
         for (String node : List.of("n1", "n2")) {
-            service.put("/etc/pve/nodes/" + node + "/lrm_status", "{\"quorate\": {\"guard\": \"armed\", \"features\": 4}}");
+            service.put(
+                    "/etc/pve/nodes/" + node + "/lrm_status", "{\"quorate\": {\"guard\": \"armed\", \"features\": 4}}");
         }
         call("POST /cluster/ha/resources/100/migrate", "node=n2&with-conntrack-state=1&skip-config-check=0");
         assertThat(service.text("/etc/pve/ha/crm_commands"))
-                .isEqualTo("{'node':'n2','options':{'with-conntrack-state':'1'},'sid':'vm:100','task':'migrate'}\n".replace('\'', '"'));
+                .isEqualTo("{'node':'n2','options':{'with-conntrack-state':'1'},'sid':'vm:100','task':'migrate'}\n"
+                        .replace('\'', '"'));
     }
 
     @Test

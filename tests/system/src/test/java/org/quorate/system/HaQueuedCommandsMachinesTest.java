@@ -33,7 +33,10 @@ class HaQueuedCommandsMachinesTest extends RollingMachinesTestBase {
         awaitHa(
                 "all nodes to be online",
                 () -> nodes().stream()
-                        .allMatch(node -> managerStatus().at("/node_status/" + node).asText().equals("online")));
+                        .allMatch(node -> managerStatus()
+                                .at("/node_status/" + node)
+                                .asText()
+                                .equals("online")));
         nodes().forEach(node -> node.await("grep features /etc/pve/local/lrm_status"));
     }
 
@@ -43,15 +46,18 @@ class HaQueuedCommandsMachinesTest extends RollingMachinesTestBase {
     }
 
     private static String migration(BootedMachine target, String option) {
-        return "{\"node\":\"%s\",\"options\":{\"%s\":\"1\"},\"sid\":\"vm:100\",\"task\":\"migrate\"}".formatted(target, option);
+        return "{\"node\":\"%s\",\"options\":{\"%s\":\"1\"},\"sid\":\"vm:100\",\"task\":\"migrate\"}"
+                .formatted(target, option);
     }
 
     private void awaitAlert(String pattern) {
         Deadline.slowlyPolled(Duration.ofMinutes(3))
                 .await(
                         "an alert with " + pattern,
-                        () -> one.run("grep '" + pattern + "' /srv/shared/alerts").succeeded(),
-                        () -> one.run("cat /srv/shared/alerts; quorate alerts list; quorate doctor --cluster").stdout());
+                        () -> one.run("grep '" + pattern + "' /srv/shared/alerts")
+                                .succeeded(),
+                        () -> one.run("cat /srv/shared/alerts; quorate alerts list; quorate doctor --cluster")
+                                .stdout());
     }
 
     @Test
@@ -62,7 +68,8 @@ class HaQueuedCommandsMachinesTest extends RollingMachinesTestBase {
         awaitStarted(VM, List.of(one));
         assertThat(three.output(LAST_MIGRATION)).contains("online=1", "target=" + one, "with-conntrack-state=1");
 
-        assertThat(two.output("ha-manager migrate vm:100 " + three + " --skip-config-check 1 --wait 2>&1")).isEmpty();
+        assertThat(two.output("ha-manager migrate vm:100 " + three + " --skip-config-check 1 --wait 2>&1"))
+                .isEmpty();
         awaitStarted(VM, List.of(three));
         assertThat(one.output(LAST_MIGRATION)).contains("skip-config-check=1").doesNotContain("conntrack");
         assertThat(one.output("ha-manager status")).doesNotContain("did not understand");
@@ -74,7 +81,8 @@ class HaQueuedCommandsMachinesTest extends RollingMachinesTestBase {
     @Order(2)
     void aMoveThatAStrictRuleForbidsMovesNothing() {
         String before = three.output(PID + "; cat /var/log/pve/calls");
-        one.output("ha-manager rules add node-affinity off --resources vm:100 --affinity negative --strict 1 --nodes " + two);
+        one.output("ha-manager rules add node-affinity off --resources vm:100 --affinity negative --strict 1 --nodes "
+                + two);
         assertThat(refused(one, "ha-manager migrate vm:100 " + two + " 2>&1"))
                 .contains("- resource 'vm:100' not allowed on target node '" + two + "'");
 

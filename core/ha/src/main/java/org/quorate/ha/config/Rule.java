@@ -5,7 +5,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** An affinity rule of rules.cfg. */
 public sealed interface Rule {
@@ -55,10 +54,7 @@ public sealed interface Rule {
 
     /** Returns the rules of the file that are in force. The key {@code disable} turns a rule off even with the value 0. */
     static List<Rule> enabledIn(SectionFile rules) {
-        Set<String> withUnknownKeys = rules.blocks().stream()
-                .filter(block -> !block.extras().stream().allMatch(SectionReader::isRemark))
-                .flatMap(block -> block.sections().stream().map(Section::id))
-                .collect(Collectors.toSet());
+        Set<String> withUnknownKeys = rules.withUnknownKeys();
         return rules.sections().stream()
                 .filter(section -> section.get("disable").isEmpty())
                 .map(section -> of(section, !withUnknownKeys.contains(section.id())))

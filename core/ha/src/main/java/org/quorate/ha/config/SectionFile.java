@@ -90,6 +90,14 @@ public record SectionFile(
         return blocks.stream().filter(block -> !block.isIntact());
     }
 
+    /** Returns the keys of the sections that apply although one of their properties is not known. */
+    Set<String> withUnknownKeys() {
+        return blocks.stream()
+                .filter(block -> block.isIntact() && !block.extras().stream().allMatch(SectionReader::isRemark))
+                .map(block -> format.key(block.sections().getFirst()))
+                .collect(Collectors.toSet());
+    }
+
     public boolean isIntact() {
         return damagedBlocks().findAny().isEmpty();
     }

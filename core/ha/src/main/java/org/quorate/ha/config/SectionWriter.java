@@ -70,7 +70,13 @@ final class SectionWriter {
 
     /** Writes only what the file means. A held section gets a line that makes it a held one again when it is read. */
     String writeMeaning(SectionFile file) {
+        // Without its unknown key, a rule would pass for one that is understood, and would move services once the file
+        // is damaged.
+        Set<String> omitted = format == SectionFormat.RULES ? file.withUnknownKeys() : Set.of();
         for (Section section : file.sections()) {
+            if (omitted.contains(format.key(section))) {
+                continue;
+            }
             // A rule with 'disable 0' is off, but that value is never written.
             append(
                     section.get("disable").isPresent() ? section.with("disable", "1") : section,

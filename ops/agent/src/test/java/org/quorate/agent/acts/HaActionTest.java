@@ -175,7 +175,8 @@ class HaActionTest {
         files.setStatus(status -> status.disarm = new Disarm("freeze", true));
         assertThat(send("ha-state sid=vm:100 state=stopped").path("question").asText())
                 .startsWith("HA is disarmed");
-        assertThatThrownBy(() -> send("ha-maintenance node=n1 verb=begin")).hasMessageContaining("HA stack is disarmed");
+        assertThatThrownBy(() -> send("ha-maintenance node=n1 verb=begin"))
+                .hasMessageContaining("HA stack is disarmed");
         files.setStatus(status -> status.timestamp = 1L);
         assertThat(send("ha-arm").path("question").asText()).startsWith("No HA master is active");
     }

@@ -34,13 +34,17 @@ class UnknownHaCommandAlertTest {
                        "services": [{"id": "vm:100", "node": "a", "state": "%3$s", "requested": "started", "running": true}]}}}
                     """.formatted(nowMs, ignored, serviceState), NodeFacts.class);
             List<NodeQueryResult> answers = List.of(new NodeQueryResult(1, "a", facts, "", "", 0));
-            tracker.update(Examination.of(new ClusterFacts(new RespondingNode(1, "a", facts), answers, null)), nowMs, Set.of());
+            tracker.update(
+                    Examination.of(new ClusterFacts(new RespondingNode(1, "a", facts), answers, null)),
+                    nowMs,
+                    Set.of());
         }
     }
 
     private List<String> summaries(String kind) {
         return sent.stream()
-                .filter(alert -> alert.code().equals("QR-HA-048") && alert.kind().equals(kind))
+                .filter(alert ->
+                        alert.code().equals("QR-HA-048") && alert.kind().equals(kind))
                 .map(Alert::summary)
                 .toList();
     }

@@ -99,8 +99,10 @@ class HaEditedFilesTest {
     @Test
     void whatANewerProxmoxHasWrittenSurvivesEveryCommandAndIsShown() throws IOException {
         Map<String, String> unknown = Map.of(
-                "ha/resources.cfg", "vm: 100\n\tboot-weight 3\n\nvm: 101\n\tstate hibernated\n\npod: 7\n\treplicas 2\n\n",
-                "ha/rules.cfg", "node-affinity: home\n\tnodes node1\n\tresources vm:100\n\tweight 3\n\nzone: east\n\tracks 1,2\n\n",
+                "ha/resources.cfg",
+                        "vm: 100\n\tboot-weight 3\n\nvm: 101\n\tstate hibernated\n\npod: 7\n\treplicas 2\n\n",
+                "ha/rules.cfg",
+                        "node-affinity: home\n\tnodes node1\n\tresources vm:100\n\tweight 3\n\nzone: east\n\tracks 1,2\n\n",
                 "ha/fence.cfg", "device pdu fence_apc ip=192.0.2.9\n");
         for (Map.Entry<String, String> file : unknown.entrySet()) {
             cluster.write(file.getKey(), file.getValue());
@@ -127,7 +129,9 @@ class HaEditedFilesTest {
 
     @Test
     void aStateOfANewerMasterIsShownAsItIs() throws IOException {
-        cluster.write(PveStore.MANAGER_STATUS, cluster.read(PveStore.MANAGER_STATUS).replace("\"started\"", "\"hibernating\""));
+        cluster.write(
+                PveStore.MANAGER_STATUS,
+                cluster.read(PveStore.MANAGER_STATUS).replace("\"started\"", "\"hibernating\""));
         assertThat(cluster.output("status")).contains(WEB + " (node1, hibernating)");
         assertThat(cluster.output("status --json")).contains("\"crm_state\":\"hibernating\"");
     }

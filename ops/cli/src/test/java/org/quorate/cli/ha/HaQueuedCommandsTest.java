@@ -49,7 +49,8 @@ class HaQueuedCommandsTest {
         String own = ", \"quorate\": {\"guard\": \"armed\", \"watchdog\": 1, \"features\": " + featureLevel + "}";
         cluster.write(
                 PveStore.lrmStatusPath(node),
-                "{\"state\": \"active\", \"mode\": \"%s\", \"timestamp\": %d%s}".formatted(mode, NOW, featureLevel == 0 ? "" : own));
+                "{\"state\": \"active\", \"mode\": \"%s\", \"timestamp\": %d%s}"
+                        .formatted(mode, NOW, featureLevel == 0 ? "" : own));
     }
 
     private String takeQueue() throws IOException {
@@ -78,8 +79,10 @@ class HaQueuedCommandsTest {
     void anOptionThatTheMoveDoesNotHaveIsRefused() throws IOException {
         assertThat(cluster.refusal("migrate ct:200 node2 --with-conntrack-state 1"))
                 .isEqualTo("the migration of 'ct:200' does not have the option 'with-conntrack-state'\n");
-        assertThat(cluster.refusal("migrate " + WEB + " node2 --skip-config-check 1")).contains("does not have the option");
-        assertThat(cluster.refusal("relocate vm:100 node2 --skip-config-check 1")).contains("Unknown option");
+        assertThat(cluster.refusal("migrate " + WEB + " node2 --skip-config-check 1"))
+                .contains("does not have the option");
+        assertThat(cluster.refusal("relocate vm:100 node2 --skip-config-check 1"))
+                .contains("Unknown option");
         assertThat(takeQueue()).isEmpty();
     }
 
@@ -106,7 +109,9 @@ class HaQueuedCommandsTest {
 
     @Test
     void aMoveThatAStrictRuleForbidsIsRefusedAndNotQueued() throws IOException {
-        cluster.write("ha/rules.cfg", "node-affinity: off\n\tnodes node2\n\tresources vm:101\n\taffinity negative\n\tstrict 1\n");
+        cluster.write(
+                "ha/rules.cfg",
+                "node-affinity: off\n\tnodes node2\n\tresources vm:101\n\taffinity negative\n\tstrict 1\n");
         String refusal = """
                 cannot migrate resource 'vm:101' to node 'node2':
 
@@ -114,7 +119,8 @@ class HaQueuedCommandsTest {
                 """;
         assertThat(cluster.refusal("migrate vm:101 node2")).isEqualTo(refusal);
         assertThat(cluster.refusal("migrate vm:101 node2 --dry-run")).isEqualTo(refusal);
-        assertThat(request(HaRequest.RELOCATE, Map.of("sid", "vm:101", "node", "node2")).path("blocking-resources"))
+        assertThat(request(HaRequest.RELOCATE, Map.of("sid", "vm:101", "node", "node2"))
+                        .path("blocking-resources"))
                 .hasToString("[{\"sid\":\"vm:101\",\"cause\":\"node-affinity\"}]");
         assertThat(takeQueue()).isEmpty();
         cluster.output("migrate vm:101 node3");
@@ -161,7 +167,10 @@ class HaQueuedCommandsTest {
         cluster.output(enable + "node1");
         assertThat(takeQueue().lines())
                 .containsExactly(
-                        "enable-node-maintenance node1", "disable-node-maintenance node2", "arm-ha", "enable-node-maintenance node1");
+                        "enable-node-maintenance node1",
+                        "disable-node-maintenance node2",
+                        "arm-ha",
+                        "enable-node-maintenance node1");
     }
 
     @Test
@@ -189,8 +198,9 @@ class HaQueuedCommandsTest {
                 new NotUnderstood(NOW - 4, "the command 'evacuate node1'", "it was not carried out")));
         for (String command : List.of("status", "status --json")) {
             assertThat(cluster.output(command))
-                    .contains("On Sat Dec 26 06:04:00 2026, the HA master did not understand the command 'evacuate node1';"
-                            + " it was not carried out.")
+                    .contains(
+                            "On Sat Dec 26 06:04:00 2026, the HA master did not understand the command 'evacuate node1';"
+                                    + " it was not carried out.")
                     .doesNotContain("'old'");
         }
     }

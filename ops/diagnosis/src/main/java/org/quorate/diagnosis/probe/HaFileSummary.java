@@ -201,7 +201,8 @@ final class HaFileSummary {
                 leases(fencing),
                 rules(listed),
                 manager.notUnderstood.stream()
-                        .map(each -> new HaClusterState.Ignored(1000 * each.atSeconds(), each.text() + "; " + each.outcome()))
+                        .map(each -> new HaClusterState.Ignored(
+                                1000 * each.atSeconds(), each.text() + "; " + each.outcome()))
                         .toList()));
     }
 
@@ -256,7 +257,8 @@ final class HaFileSummary {
                 : new HaClusterState.Service(
                         resource.sid(),
                         entry.node,
-                        Objects.requireNonNullElse(entry.unknownState, entry.shownState().word()),
+                        Objects.requireNonNullElse(
+                                entry.unknownState, entry.shownState().word()),
                         requested,
                         entry.running,
                         Objects.requireNonNullElse(entry.target, ""),

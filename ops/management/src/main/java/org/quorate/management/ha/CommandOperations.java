@@ -103,7 +103,8 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
             String node = member.getKey();
             if (!options.isEmpty() && (member.getValue() || node.equals(status.masterNode)) && !knowsOptions(node)) {
                 console.warn("warning: the migration goes without " + String.join(" and ", options.keySet())
-                        + ", because the HA manager of node '" + node + "' is too old for options, or its version is unknown");
+                        + ", because the HA manager of node '" + node
+                        + "' is too old for options, or its version is unknown");
                 return Map.of();
             }
         }
@@ -115,7 +116,9 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         if (lrm.guard() != null) {
             return lrm.knowsMigrationOptions();
         }
-        String version = ApiJson.parse(host.pmxcfs().versionInfo(node).getBytes(UTF_8)).path("version").asText();
+        String version = ApiJson.parse(host.pmxcfs().versionInfo(node).getBytes(UTF_8))
+                .path("version")
+                .asText();
         return !PveManagerVersion.isBelow(version, FIRST_WITH_OPTIONS);
     }
 
@@ -139,8 +142,9 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         HaSnapshot snapshot = files.snapshot();
         Map<String, SortedSet<String>> objections = files.store.readObjections().nodesByService();
         return Stream.concat(Stream.of(sid), rules.positivePartners(sid).stream())
-                .allMatch(each -> !objections.getOrDefault(each, new TreeSet<>()).contains(node)
-                        && new PlacementExplanation(files, snapshot, each).isFit(node));
+                .allMatch(
+                        each -> !objections.getOrDefault(each, new TreeSet<>()).contains(node)
+                                && new PlacementExplanation(files, snapshot, each).isFit(node));
     }
 
     /** The service would be stopped here, fail there, and come back. */

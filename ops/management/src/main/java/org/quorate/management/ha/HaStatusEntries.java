@@ -101,7 +101,8 @@ public record HaStatusEntries(HaSnapshot snapshot) {
         String imbalance = status.imbalance == null
                 ? ""
                 : String.format(Locale.ROOT, " (load imbalance: %.1f%%)", 100 * status.imbalance);
-        String scheduler = snapshot.scheduler().equals("basic") ? "" : " - " + snapshot.scheduler() + " load CRS" + imbalance;
+        String scheduler =
+                snapshot.scheduler().equals("basic") ? "" : " - " + snapshot.scheduler() + " load CRS" + imbalance;
         return masterState()
                 .map(state -> status.masterNode + " (" + state + ", " + time(timestamp) + ')' + disarm + scheduler)
                 .map(text -> entry("master", "master", status.masterNode, text).put("timestamp", timestamp));

@@ -49,8 +49,7 @@ final class PlacementExplanation {
         this.groups = files.store.readGroups();
         // The scheduler only ranks the candidates, so no load figures are needed.
         this.usage = new Usage(snapshot.status(), "basic", () -> LoadFigures.NONE, new UnusedLog());
-        this.selector = new NodeSelector(
-                snapshot.status(), rules, usage, (_, node) -> isFit(node));
+        this.selector = new NodeSelector(snapshot.status(), rules, usage, (_, node) -> isFit(node));
     }
 
     /** Returns a sentence for each rule that names the service or holds for it. */

@@ -61,7 +61,12 @@ public final class GuestDriver implements ResourceDriver {
      * @param versions returns the version of pve-manager that a node has announced
      * @param log receives the progress of the guests' tasks
      */
-    public GuestDriver(String node, ClusterFileSystem files, ProxmoxPerl perl, Function<String, Optional<String>> versions, Consumer<String> log) {
+    public GuestDriver(
+            String node,
+            ClusterFileSystem files,
+            ProxmoxPerl perl,
+            Function<String, Optional<String>> versions,
+            Consumer<String> log) {
         this(node, files, perl, versions, GuestProcesses.LOCAL, System::nanoTime, log);
     }
 
@@ -262,7 +267,8 @@ public final class GuestDriver implements ResourceDriver {
     public boolean move(String sid, String target, boolean live, Map<String, String> options) {
         boolean isOnline = live && isVm(sid);
         List<String> details = new ArrayList<>(List.of(target, isOnline ? "1" : "0"));
-        options.forEach((name, value) -> details.add(URLEncoder.encode(name, UTF_8) + '=' + URLEncoder.encode(value, UTF_8)));
+        options.forEach(
+                (name, value) -> details.add(URLEncoder.encode(name, UTF_8) + '=' + URLEncoder.encode(value, UTF_8)));
         try {
             if (!runs(sid)) {
                 removeLeftovers(sid);

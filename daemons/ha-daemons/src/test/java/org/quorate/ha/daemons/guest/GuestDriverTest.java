@@ -203,8 +203,8 @@ class GuestDriverTest {
         assertThat(driver.move(VM, "b", true, Map.of("with-conntrack-state", "1", "skip-config-check", "0")))
                 .isTrue();
         String text = "a=b + 100% $HOME '@{[ 1 ]}'";
-        Map<String, String> options =
-                Map.of("node", "b", "vmid", "1", "target", "c", "online", "1", "bwlimit", text, "skip-config-check", "");
+        Map<String, String> options = Map.of(
+                "node", "b", "vmid", "1", "target", "c", "online", "1", "bwlimit", text, "skip-config-check", "");
         assertThat(driver.move(CT, "b", true, options)).isTrue();
         assertThat(calls())
                 .containsExactly(

@@ -30,7 +30,10 @@ public final class UnknownHaCommandCheck extends HealthCheck {
         List<Ignored> all = ha.state().notUnderstood().reversed();
         if (!all.isEmpty()) {
             // The headline has the latest, so that each new request gets an alert.
-            exam.report(Severity.WARNING, 0, "The HA master did not understand " + all.getFirst().text())
+            exam.report(
+                            Severity.WARNING,
+                            0,
+                            "The HA master did not understand " + all.getFirst().text())
                     .because(all.stream()
                             .map(each -> exam.when(ha.source(), each.atMs()) + ": " + each.text())
                             .toList())

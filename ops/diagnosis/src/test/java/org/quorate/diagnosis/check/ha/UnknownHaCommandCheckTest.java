@@ -18,6 +18,8 @@ class UnknownHaCommandCheckTest {
                 .all(STATE + "not_understood", List.of(new Ignored(NOW - 9000, "one"), new Ignored(NOW, "two")))
                 .first(new UnknownHaCommandCheck(), Severity.WARNING);
         assertThat(finding.headline()).isEqualTo("The HA master did not understand two");
-        assertThat(finding.evidence()).map(line -> line.replaceFirst(".*: ", "")).containsExactly("two", "one");
+        assertThat(finding.evidence())
+                .map(line -> line.replaceFirst(".*: ", ""))
+                .containsExactly("two", "one");
     }
 }
