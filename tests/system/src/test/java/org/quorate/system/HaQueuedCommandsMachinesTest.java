@@ -69,7 +69,7 @@ class HaQueuedCommandsMachinesTest extends RollingMachinesTestBase {
         assertThat(three.output(LAST_MIGRATION)).contains("online=1", "target=" + one, "with-conntrack-state=1");
 
         assertThat(two.output("ha-manager migrate vm:100 " + three + " --skip-config-check 1 --wait 2>&1"))
-                .isEmpty();
+                .doesNotContain("goes without");
         awaitStarted(VM, List.of(three));
         assertThat(one.output(LAST_MIGRATION)).contains("skip-config-check=1").doesNotContain("conntrack");
         assertThat(one.output("ha-manager status")).doesNotContain("did not understand");

@@ -14,7 +14,7 @@ import org.quorate.ha.status.QuorumRelaxation;
 public final class FencingAdvice {
     private FencingAdvice() {}
 
-    /** Returns one paragraph for each fault of the configuration or of a command, and for each obstacle unless Proxmox's master wrote the status. */
+    /** Returns one paragraph for each fault of a file or command, and for each obstacle unless Proxmox's master wrote the status. */
     public static List<String> warnings(HaSnapshot snapshot) {
         if (snapshot.isStale()) {
             return snapshot.freshness().warning().stream().toList();

@@ -26,8 +26,8 @@ record GuestIdentity(String node, Function<String, Optional<String>> versions) {
         if (!hasIdentity && !(stops && ENDED_BY_STOP.matcher(file).find())) {
             return Optional.empty();
         }
-        // An older node neither gives identities nor checks them. Until this node has announced its version, an
-        // identity shows that it is new.
+        // An older node neither gives identities nor checks them. Until this node has announced its version,
+        // an identity shows that it is new.
         boolean isChecked = versions.apply(node).map(version -> !isOld(version)).orElse(hasIdentity);
         return versions.apply(target)
                 .filter(version -> isChecked && isOld(version))
