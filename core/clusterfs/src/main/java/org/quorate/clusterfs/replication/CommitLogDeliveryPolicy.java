@@ -168,9 +168,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         @Override
         public boolean statesCompared(List<TreeIndexComparison.Member> members, TreeIndexComparison exchange) {
             isExchangeDue = false;
-            if (round.isMixed()) {
-                store(() -> divergence.statesCompared(members, exchange));
-            }
+            store(() -> divergence.statesCompared(members, exchange, round.isMixed()));
             return !machine.mode().isOut();
         }
     }
@@ -520,9 +518,6 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     private void hellosComplete() throws StoreException {
         isUnmixed = !round.isMixed();
-        if (isUnmixed) {
-            divergence.unmixed();
-        }
         if (round.isMixed()) {
             if (round.authority() != WriteAuthority.NONE) {
                 lastTerm.record(new TermEvent.Mixed());
@@ -656,7 +651,6 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             store(() -> log.setFork(null));
             fsync.open(false);
             divergence.inSync();
-            comparisons.changed(machine.elapsed());
         }
         restartIfAuthorityChanged();
     }

@@ -33,17 +33,13 @@ final class ComparisonSchedule {
         if (isExpected && ROUTINE.matcher(operation.path().toString()).matches()) {
             due = Math.min(due, now + ROUTINE_GAP);
         } else if (isExpected) {
-            changed(now);
+            due = Math.min(due, Math.max(now + BURST, nextOrdinary));
         } else if (now < nextOrdinary && due > now && now >= nextUrgent) {
             nextUrgent = now + ROUTINE_GAP;
             due = now;
         } else {
             due = Math.min(due, Math.max(now, nextOrdinary));
         }
-    }
-
-    void changed(long now) {
-        due = Math.min(due, Math.max(now + BURST, nextOrdinary));
     }
 
     /**

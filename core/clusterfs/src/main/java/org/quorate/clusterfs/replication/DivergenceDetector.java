@@ -33,6 +33,11 @@ final class DivergenceDetector {
     /** For so many versions after a mixed group, fingerprints are still taken, because the member that left may be that far ahead. */
     private static final int AFTERMATH = 1 << 12;
 
+    /** The seconds after a request within which a member that differs has left, and within which it has returned. */
+    private static final long LEFT_WITHIN = 5;
+
+    private static final long RETURNED_WITHIN = 120;
+
     private final ReplicationStateMachine machine;
     private final Tree tree;
     private final WriteQuorum quorum;
@@ -54,8 +59,10 @@ final class DivergenceDetector {
 
     private long agreed;
 
-    /** Whether the tree that is about to replace this one is known to have diverged from it. */
-    private boolean isLosing;
+    private long comparedAt;
+
+    /** The nodes whose trees are known to have diverged from this one, and may still replace it. */
+    private final Set<Integer> rivals = new HashSet<>();
 
     DivergenceDetector(ReplicationStateMachine machine, TreeReplication files, ConflictArchive archive) {
         this.machine = machine;
@@ -100,7 +107,8 @@ final class DivergenceDetector {
     }
 
     private void forgetPeersOfOtherRings() {
-        if (peersRing != quorum.ringSequence()) {
+        // All rings without quorum have the sequence 0, and a peer can have written elsewhere between two of them.
+        if (peersRing == 0 || peersRing != quorum.ringSequence()) {
             peers.clear();
             peersRing = quorum.ringSequence();
         }
@@ -111,12 +119,14 @@ final class DivergenceDetector {
     }
 
     void comparisonRequested(boolean isMixed) {
-        // A member that differed in the last comparison has left. What was refused before it is needed until it
-        // returns.
+        // A member that differed in the last comparison is about to leave, or has left. What was refused before it is
+        // needed until it returns.
         Set<Integer> present = machine.members().nodeIds();
-        if (peers.stream().allMatch(peer -> present.contains(peer.nodeId()))) {
+        boolean areAllPresent = peers.stream().allMatch(peer -> present.contains(peer.nodeId()));
+        if (machine.elapsed() - comparedAt >= (areAllPresent ? LEFT_WITHIN : RETURNED_WITHIN)) {
             agreed = compared;
             compared = version();
+            comparedAt = machine.elapsed();
             refused.dropBefore(agreed);
         }
         if (isMixed) {
@@ -126,30 +136,34 @@ final class DivergenceDetector {
 
     /** Reports that this member's checksum differs from that of another. */
     void differs(CpgProcessId other) {
-        isLosing = true;
+        rivals.add(other.nodeId());
         report(other, "");
     }
 
-    /** Judges the states of a mixed group, before the leader's tree replaces any other. */
-    void statesCompared(List<TreeIndexComparison.Member> members, TreeIndexComparison exchange) throws StoreException {
+    /**
+     * Judges the states of an exchange, before the leader's tree replaces any other. Commit logs explain their own differences, so an
+     * unmixed group is judged only as what is left of a mixed one.
+     */
+    void statesCompared(List<TreeIndexComparison.Member> members, TreeIndexComparison exchange, boolean isMixed)
+            throws StoreException {
         forgetPeersOfOtherRings();
         Set<CpgProcessId> synced = exchange.synced();
         for (TreeIndexComparison.Member member : members) {
             CpgProcessId process = member.process();
-            if (hasDiverged(member)) {
-                isLosing |= synced.contains(process);
+            if ((isMixed || peers.contains(process)) && hasDiverged(member)) {
+                if (synced.contains(process)) {
+                    rivals.add(process.nodeId());
+                }
                 report(process, synced.contains(process) || !peers.contains(process) ? "" : keepRefusedChanges());
             }
         }
         if (!synced.contains(machine.self())) {
             // If the exchange is interrupted, the others are ahead for a good reason.
             peers.clear();
+        } else if (!isMixed) {
+            // Members with commit logs apply a change at different times, so one of them can be ahead from now on.
+            machine.members().all().forEach(peers::remove);
         }
-    }
-
-    /** Members with commit logs apply a change at different times, so one of them can be ahead for a good reason. */
-    void unmixed() {
-        machine.members().all().forEach(peers::remove);
     }
 
     private boolean hasDiverged(TreeIndexComparison.Member member) {
@@ -166,7 +180,7 @@ final class DivergenceDetector {
 
     private String keepRefusedChanges() throws StoreException {
         Tree theirs = refused.appliedTo(tree).orElse(null);
-        String file = theirs == null ? "" : archive.keep(theirs, version());
+        String file = theirs == null ? "" : archive.keep(theirs, agreed);
         refused.dropBefore(Long.MAX_VALUE);
         return file;
     }
@@ -184,14 +198,15 @@ final class DivergenceDetector {
 
     /** Returns the last version that both had, if the leader's tree is known to have diverged from this one. */
     OptionalLong commonVersionIfLosing() {
-        return isLosing ? OptionalLong.of(agreed) : OptionalLong.empty();
+        return rivals.isEmpty() ? OptionalLong.empty() : OptionalLong.of(agreed);
     }
 
     /** Reports that this member has the leader's tree, either as its own or in place of it. */
     void adopted(boolean isReplaced) {
-        // A member that is alone has yet to meet the tree from which its own differs.
-        isLosing &= machine.members().isAlone();
+        // A rival that has left during the exchange can still return and win.
+        rivals.removeAll(machine.members().nodeIds());
         if (isReplaced) {
+            rivals.clear();
             history = new long[0];
             refused.dropBefore(Long.MAX_VALUE);
         }

@@ -45,44 +45,44 @@ public final class RefusedChanges {
     /** Returns a copy of the tree in which the changes were applied after all, or empty if none of them has an effect. */
     public Optional<Tree> appliedTo(Tree tree) {
         Tree copy = tree.scratchCopy();
-        changes.forEach(change -> force(copy, change.operation(), change.stamp()));
-        return copy.root().version() == tree.root().version() ? Optional.empty() : Optional.of(copy);
+        long version = tree.root().version();
+        changes.forEach(change -> force(copy, change.operation(), change.stamp(), version));
+        return copy.root().version() == version ? Optional.empty() : Optional.of(copy);
     }
 
-    private static void force(Tree tree, Operation operation, Stamp stamp) {
-        switch (operation) {
-            case Operation.Write write -> {
-                // The other member may have the guest on another node, so that its VMID is taken here.
-                TreePath path = hasFile(tree, write.path(), stamp)
-                        ? write.path()
-                        : write.path().withSuffix(".refused");
-                if (hasFile(tree, path, stamp)) {
-                    tree.apply(new Operation.Write(path, write.offset(), write.data(), write.truncate()), stamp);
-                }
+    private static void force(Tree tree, Operation operation, Stamp stamp, long lastOwnInode) {
+        TreePath path = operation.path();
+        if (operation instanceof Operation.Write write) {
+            // The other member may have the guest on another node, so that its VMID is taken here.
+            TreePath file = hasFile(tree, path, stamp) ? path : path.withSuffix(".refused");
+            if (hasFile(tree, file, stamp)) {
+                tree.apply(new Operation.Write(file, write.offset(), write.data(), write.truncate()), stamp);
             }
-            case Operation.Rename rename when tree.find(rename.path()) == null -> {}
-            default -> {
-                makeDirectory(
-                        tree,
-                        (operation instanceof Operation.Rename rename ? rename.to() : operation.path()).parent(),
-                        stamp);
-                tree.apply(operation, stamp);
+        } else if (operation instanceof Operation.Rename rename) {
+            // An entry of the winner stays where it is. Its content is not lost, and a restore would delete what the
+            // copy lacks.
+            Entry source = tree.find(path);
+            if (source != null && source.inode() > lastOwnInode) {
+                applyWithParents(tree, rename, rename.to(), stamp);
             }
+        } else {
+            applyWithParents(tree, operation, path, stamp);
         }
     }
 
     /** Creates a file if it is missing, and returns whether it exists then. */
     private static boolean hasFile(Tree tree, TreePath path, Stamp stamp) {
-        force(tree, new Operation.Create(path), stamp);
+        applyWithParents(tree, new Operation.Create(path), path, stamp);
         Entry entry = tree.find(path);
         return entry != null && !entry.isDirectory();
     }
 
-    private static void makeDirectory(Tree tree, TreePath path, Stamp stamp) {
+    private static void applyWithParents(Tree tree, Operation operation, TreePath target, Stamp stamp) {
         TreePath above = TreePath.ROOT;
-        for (FileName name : path.names()) {
+        for (FileName name : target.parent().names()) {
             above = above.resolve(name);
             tree.apply(new Operation.MakeDirectory(above), stamp);
         }
+        tree.apply(operation, stamp);
     }
 }

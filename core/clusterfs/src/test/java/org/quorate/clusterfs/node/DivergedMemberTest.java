@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.quorate.clusterfs.message.PmxcfsGroup;
 import org.quorate.clusterfs.message.TreeOperationCodec;
+import org.quorate.clusterfs.node.SteppedFakeGroup.Member;
 import org.quorate.clusterfs.node.SteppedFakeGroup.PmxcfsMember;
 import org.quorate.clusterfs.replication.SyncMode;
 import org.quorate.clusterfs.tree.Operation;
@@ -105,6 +107,110 @@ class DivergedMemberTest extends SteppedGroupTestBase {
         assertThat(a.lines).noneMatch(line -> line.contains("diverged"));
     }
 
+    /** Rings without quorum have no number by which they could be told apart. */
+    @Test
+    void aMemberThatIsAheadBetweenTwoRingsWithoutQuorumIsNoDivergence() {
+        form(false, a, proxmox);
+        form(false, a);
+        form(true, b, c, proxmox);
+        write(b, "new");
+
+        form(false, a, proxmox);
+
+        assertThat(SteppedFakeGroup.files(a, proxmox)).containsExactly("new");
+        assertThat(a.kept).isEmpty();
+        assertThat(a.lines).noneMatch(line -> line.contains("diverged"));
+    }
+
+    @Test
+    void aCopyIsKeptIfTheWinnerLeavesDuringTheFirstExchange() {
+        write(a, "lacking");
+        proxmox.tree.apply(new Operation.Delete(TreePath.of("lacking")), STAMP);
+        group.pass(8);
+        group.regroup(a, b, c);
+        rejoinProxmox();
+        group.beginToRegroup(a, b, c, proxmox);
+        while (a.lines.stream().noneMatch(line -> line.contains("diverged"))) {
+            assertThat(group.deliverNext()).isTrue();
+        }
+        group.dropUndelivered();
+
+        leaveAndReturn(0);
+
+        assertThat(SteppedFakeGroup.files(a, proxmox)).isEmpty();
+        assertThat(a.kept).hasSize(1);
+    }
+
+    /** The requester is the odd one, so Proxmox's member is still out when the other members of Quorate have returned. */
+    @Test
+    void aRequesterThatLosesToAnotherReleaseOfQuorateKeepsACopy() {
+        write(a, "lacking");
+        for (Tree other : List.of(b.tree, c.tree, proxmox.tree)) {
+            other.apply(new Operation.Delete(TreePath.of("lacking")), STAMP);
+        }
+        group.pass(8);
+        group.regroup(a);
+        for (Member left : List.of(b, c)) {
+            left.writing.membersChanged(PmxcfsGroup.DCDB, List.of(a.id), false);
+        }
+
+        group.regroup(a, b, c);
+
+        assertThat(SteppedFakeGroup.files(a, b, c)).isEmpty();
+        assertThat(a.kept).hasSize(1);
+        assertThat(a.lines).anyMatch(line -> line.contains("diverged"));
+    }
+
+    @Test
+    void aSecondRequestBeforeTheLoserHasLeftDropsNoRefusedChange() {
+        proxmox.tree.apply(new Operation.MakeDirectory(TreePath.of("dir")), STAMP);
+        send(write("dir/101.conf", "guest"));
+        create(b, "old-between");
+        send(write("dir/102.conf", "guest"));
+        send(new Operation.Create(TreePath.of("old-later")));
+        // Each member asks before it is delivered the request of another.
+        a.stop();
+        group.deliverAll();
+        group.tick();
+        group.tick();
+        a.resume();
+        group.deliverAll();
+
+        leaveAndReturn(5);
+
+        assertThat(b.keptTrees).hasSize(1);
+        assertThat(content(b.keptTrees.getFirst(), "dir/101.conf")).isEqualTo("guest");
+    }
+
+    /** A restore without paths overwrites what is not above the common version, and deletes what the copy lacks. */
+    @Test
+    void aCopyOfRefusedChangesDoesNotRevertTheWinner() {
+        write(a, "source");
+        proxmox.tree.apply(new Operation.Create(TreePath.of("file")), STAMP);
+        send(write("file", "earlier"));
+        send(new Operation.Rename(TreePath.of("source"), TreePath.of("refused/by/all")));
+        group.deliverAll();
+        group.regroup(a, b, c);
+        write(a, "file");
+
+        leaveAndReturn(5);
+
+        assertThat(content(a.keptTrees.getFirst(), "file")).isEqualTo("earlier");
+        assertThat(requireNonNull(a.tree.find(TreePath.of("file"))).version()).isGreaterThan(a.kept.getFirst());
+        assertThat(a.keptTrees.getFirst().find(TreePath.of("source"))).isNotNull();
+    }
+
+    /** If a release computed other checksums of equal trees, each comparison would make it leave, and so cause the next one. */
+    @Test
+    void anExchangeAloneCausesNoComparisonButThatOfTheLowestMember() {
+        proxmox.lines.clear();
+
+        leaveAndReturn(0);
+        group.pass(30);
+
+        assertThat(proxmox.lines).containsOnlyOnce("data verification successful");
+    }
+
     @Test
     void requestsOfTwoMembersWithAChangeBetweenThemFindNoDifference() {
         write(a, "first");
@@ -147,10 +253,14 @@ class DivergedMemberTest extends SteppedGroupTestBase {
         for (int i = 0; i < changes; i++) {
             write(a, "old" + i);
         }
-        proxmox.groupReplicator.connectionLost(group.now());
-        proxmox.groupReplicator.connectionRestored(group.now());
+        rejoinProxmox();
         group.regroup(a, b, c, proxmox);
         assertThat(proxmox.tree.checksum()).isEqualTo(a.tree.checksum());
+    }
+
+    private void rejoinProxmox() {
+        proxmox.groupReplicator.connectionLost(group.now());
+        proxmox.groupReplicator.connectionRestored(group.now());
     }
 
     private void send(Operation operation) {

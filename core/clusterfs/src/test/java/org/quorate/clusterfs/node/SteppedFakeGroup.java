@@ -414,8 +414,12 @@ final class SteppedFakeGroup {
 
     /** Changes the members of the group within the last ring, and lets it come to rest. */
     void regroup(Node... members) {
-        enter(lastRing, members);
+        beginToRegroup(members);
         deliverAll();
+    }
+
+    void beginToRegroup(Node... members) {
+        enter(lastRing, members);
     }
 
     private void enter(RingId id, Node... ring) {

@@ -10,10 +10,13 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.message.PmxcfsMessage;
@@ -125,6 +128,44 @@ class DivergenceTest {
                         + new String(process(q).tree().configurationOf(guest), UTF_8))
                 .containsExactly("100 n1 edited", "101 n1 new");
         assertThat(count("have diverged") > 0).isEqualTo(isOld);
+    }
+
+    /** Nothing is written while a ring breaks, because that can make members of a mixed group diverge for real. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void partitionsAndRestartsShowNoDivergence(int seed) throws ScenarioSyntaxException {
+        Random random = new Random(seed);
+        start(List.of("rqq", "qrr", "qrqrr", "rqrqq", "rrqq").get(seed % 5));
+        for (int step = 0; step < 20; step++) {
+            int node = 1 + random.nextInt(layout.length());
+            switch (random.nextInt(4)) {
+                case 0 -> cluster.heal();
+                case 1 -> files.machine(node).restart(layout.charAt(node - 1) == 'q');
+                default ->
+                    cluster.partition(List.copyOf(nodes().boxed()
+                            .collect(Collectors.groupingBy(_ -> random.nextInt(2)))
+                            .values()));
+            }
+            cluster.runFor(12_000);
+            for (int change = random.nextInt(4); change > 0; change--) {
+                String name = "file" + random.nextInt(8);
+                process(1 + random.nextInt(layout.length()))
+                        .request(
+                                List.of(new Operation.Create(TreePath.of(name)), write(name, "step " + step)), _ -> {});
+                cluster.runFor(500 + random.nextInt(2000));
+            }
+        }
+        cluster.heal();
+        cluster.runFor(10_000);
+
+        assertAgreement();
+        assertThat(count("verification successful")).isPositive();
+        assertThat(lines.stream().filter(line -> line.matches(".*(diverged|wrong checksum|are saved in).*")))
+                .isEmpty();
+    }
+
+    static IntStream seeds() {
+        return IntStream.range(0, Integer.getInteger("seeds", 10));
     }
 
     /** A member of Proxmox logs one line for each comparison. */
