@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Upgrades a cluster of the latest release from a signed repository, under writes and HA services. {@code ./release} also runs this test,
- * with the directory that it has built.
+ * Upgrades a cluster of the latest release from a signed repository, under writes and HA services, and takes it back. {@code ./release} also
+ * runs this test, with the directory that it has built.
  */
 @Tag("soak")
 class LatestReleaseUpgradeTest extends HaLeaseTestBase {
@@ -49,10 +49,32 @@ class LatestReleaseUpgradeTest extends HaLeaseTestBase {
         assertRecovered("a power loss after the upgrade", victim, victim::pullThePlug);
     }
 
+    @Test
+    @MachineTestStep(from = "fiveServices")
+    void theWayBackLosesNoWriteAndInterruptsNoService() throws IOException {
+        ReleaseDirectory.provide(room, MachinePool::debianPackage);
+        List<String> before = instances();
+        nodes().forEach(this::upgrade);
+        String id = room.machine(3).await("grep -xE '[a-z2-7]{20}' /etc/pve/cluster-id");
+
+        UpgradeUnderWrites.run(room, true, node -> install(node, "--allow-downgrades /media/old.deb", "old.deb"));
+
+        assertThat(instances()).isEqualTo(before);
+        assertNothingWasContained();
+        assertThat(room.machine(1).output("cat /etc/pve/cluster-id")).isEqualTo(id);
+        BootedMachine victim = busiestFollower();
+        assertRecovered("a power loss after the downgrade", victim, victim::pullThePlug);
+    }
+
     private void upgrade(BootedMachine node) {
         ReleaseDirectory.addTo(node);
-        assertThat(node.output("apt-get -y install quorate 2>&1")).doesNotContain("quorate: ");
-        node.output("quorate version | grep -F $(dpkg-deb --field /media/quorate.deb Version)");
+        install(node, "quorate", "quorate.deb");
+    }
+
+    /** @param file the package that the arguments of apt must result in */
+    private void install(BootedMachine node, String arguments, String file) {
+        assertThat(node.output("apt-get -y install " + arguments + " 2>&1")).doesNotContain("quorate: ");
+        node.output("quorate version | grep -F $(dpkg-deb --field /media/" + file + " Version)");
         node.await("readlink /proc/$(" + mainPid("watchdog-mux") + ")/exe | grep -v deleted");
         awaitLeases();
         assertNoReset();

@@ -25,7 +25,7 @@ import org.quorate.pmxcfs.store.ConflictFile;
  * {@code r} is the stand-in, and the lowest node comes first. The simulation's {@code DivergenceTest} checks the time limits.
  */
 @SuppressWarnings("NullAway.Init") // The fields are set in start.
-class DivergedMemberTest extends InteropTest {
+class MixedGroupDivergenceTest extends InteropTest {
     private static final String DEAD = "nodes/dead/qemu-server";
     private static final String ALIVE = "nodes/node1/qemu-server";
 
