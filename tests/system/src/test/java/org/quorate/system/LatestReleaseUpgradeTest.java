@@ -55,7 +55,8 @@ class LatestReleaseUpgradeTest extends HaLeaseTestBase {
         ReleaseDirectory.provide(room, MachinePool::debianPackage);
         List<String> before = instances();
         nodes().forEach(this::upgrade);
-        String id = room.machine(3).await("grep -xE '[a-z2-7]{20}' /etc/pve/cluster-id");
+        room.machine(3).await("grep -xE '[a-z2-7]{20}' /etc/pve/cluster-id");
+        String id = room.machine(3).output("cat /etc/pve/cluster-id");
 
         UpgradeUnderWrites.run(room, true, node -> install(node, "--allow-downgrades /media/old.deb", "old.deb"));
 
