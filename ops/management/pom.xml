@@ -22,7 +22,6 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-knet</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-clusterfs</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-ha</artifactId></dependency>
-    <dependency><groupId>org.quorate</groupId><artifactId>quorate-ha-daemons</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-ipc</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-client</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-qdevice-daemons</artifactId></dependency>

@@ -19,15 +19,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.quorate.ha.HaException;
-import org.quorate.ha.daemons.linux.Pve2StatusService;
 import org.quorate.ha.store.Members;
 import org.quorate.host.FsControlClient;
 import org.quorate.host.FsControlFrame;
 import org.quorate.host.StandardPaths;
+import org.quorate.ipc.pve2.Pve2Client;
 import org.quorate.management.OperationException;
 import org.quorate.management.spi.PmxcfsControl;
 import org.quorate.posix.Errno;
+import org.quorate.posix.PosixException;
 import org.quorate.posix.file.DurableFile;
 
 /**
@@ -105,8 +105,8 @@ public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
     @Override
     public String versionInfo(String node) {
         try {
-            return new Pve2StatusService().nodeValue(node, "kv/version-info").orElse("");
-        } catch (HaException noAnswer) {
+            return Pve2Client.LOCAL.status(node, "kv/version-info");
+        } catch (PosixException noAnswer) {
             // The version only produces a hint, and must not keep a node from joining.
             return "";
         }

@@ -1,5 +1,7 @@
 package org.quorate.ipc.pve2;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.Arrays;
@@ -21,7 +23,24 @@ public record Pve2Client(@Nullable String sockets, Duration timeout) {
     /** The error ECHRNG, with which pmxcfs answers an operation that it does not know. */
     public static final int UNKNOWN_OPERATION = 44;
 
+    /** The client of this machine's pmxcfs. */
+    public static final Pve2Client LOCAL = new Pve2Client(null, Duration.ofSeconds(5));
+
     private static final String SERVICE = "pve2";
+    private static final int GET_STATUS = 5;
+    private static final int FIELD_BYTES = 256;
+
+    /** Returns the value of a node's status key. It fails as {@link #call} does, with ENOENT if the node has no such key. */
+    public String status(String node, String key) throws PosixException {
+        byte[] request = Arrays.copyOf(key.getBytes(UTF_8), 2 * FIELD_BYTES);
+        System.arraycopy(Arrays.copyOf(node.getBytes(UTF_8), FIELD_BYTES), 0, request, FIELD_BYTES, FIELD_BYTES);
+        return text(GET_STATUS, request);
+    }
+
+    /** Works like {@link #call}, for an answer that is a text. */
+    public String text(int operation, byte[] data) throws PosixException {
+        return new String(call(operation, data), UTF_8).replace("\0", "");
+    }
 
     /**
      * Returns the whole answer to a request, or empty bytes if it has none.

@@ -3,8 +3,6 @@ package org.quorate.ha.daemons.linux;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.ha.HaException;
@@ -14,17 +12,17 @@ import org.quorate.posix.PosixException;
 
 /** Asks the service {@code pve2} of this machine. */
 public final class Pve2StatusService implements StatusService {
-    private static final int GET_STATUS = 5;
     private static final int GET_GUEST_CONFIG_PROPERTIES = 13;
-    private static final int FIELD_BYTES = 256;
-    private static final Pve2Client PMXCFS = new Pve2Client(null, Duration.ofSeconds(5));
+
+    private interface Call {
+        String text() throws PosixException;
+    }
 
     public Pve2StatusService() {}
 
     @Override
     public Optional<String> nodeValue(String node, String key) {
-        return call(
-                GET_STATUS, ByteBuffer.allocate(2 * FIELD_BYTES).put(field(key)).put(field(node)));
+        return answerTo(() -> Pve2Client.LOCAL.status(node, key));
     }
 
     @Override
@@ -35,18 +33,13 @@ public final class Pve2StatusService implements StatusService {
                 .putInt(0)
                 .put((byte) names.size())
                 .put(list);
-        return call(GET_GUEST_CONFIG_PROPERTIES, data).orElse("{}");
+        return answerTo(() -> Pve2Client.LOCAL.text(GET_GUEST_CONFIG_PROPERTIES, data.array()))
+                .orElse("{}");
     }
 
-    private static byte[] field(String text) {
-        return Arrays.copyOf(text.getBytes(UTF_8), FIELD_BYTES);
-    }
-
-    private static Optional<String> call(int id, ByteBuffer data) {
-        byte[] request = new byte[data.capacity()];
-        data.get(0, request);
+    private static Optional<String> answerTo(Call call) {
         try {
-            return Optional.of(new String(PMXCFS.call(id, request), UTF_8).replace("\0", ""));
+            return Optional.of(call.text());
         } catch (PosixException e) {
             if (e.errno() == Errno.ENOENT) {
                 return Optional.empty();
