@@ -77,6 +77,12 @@ class HeartbeatFilterTest {
     }
 
     @Test
+    void theMeasuredImbalanceIsNoState() {
+        assertThat(isHeartbeat(MANAGER, "{'master_node':'n1','imbalance':0.2531}")).isFalse();
+        assertThat(isHeartbeat(MANAGER, "{'master_node':'n1','imbalance':2.1E-7}")).isTrue();
+    }
+
+    @Test
     void theMastersDraftIsJudgedWhenItIsRenamed() {
         String status = "{'service_status':{'vm:100':{'node':'%s','uid':'%s'},'vm:101':{'node':'%s'}}}";
         String draft = MANAGER + ".draft.n1";
