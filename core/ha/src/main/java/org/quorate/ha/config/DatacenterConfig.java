@@ -2,7 +2,6 @@ package org.quorate.ha.config;
 
 import static org.quorate.ha.HaException.require;
 
-import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -153,11 +152,6 @@ public record DatacenterConfig(Map<String, String> values, Set<String> damaged) 
     public HaSettings settings() {
         Map<String, String> all = new HashMap<>();
         values.forEach((key, value) -> all.putAll(HA_KEYS.contains(key) ? properties(key, value) : Map.of()));
-        // The file has these two in percent.
-        for (String key : List.of("ha-auto-rebalance-threshold", "ha-auto-rebalance-margin")) {
-            all.computeIfPresent(
-                    key, (_, value) -> new BigDecimal(value).movePointLeft(2).toPlainString());
-        }
         return HaSettings.of(all);
     }
 }

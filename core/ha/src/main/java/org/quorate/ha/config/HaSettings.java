@@ -25,7 +25,8 @@ public record HaSettings(
     public static final HaSettings DEFAULTS = of(Map.of());
 
     /**
-     * Takes the settings from the properties of {@code crs} and {@code ha}, and from {@code max_workers}.
+     * Takes the settings from the properties of {@code crs} and {@code ha}, and from {@code max_workers}. They give the threshold and
+     * the margin in percent.
      *
      * @throws HaException if a number is malformed
      */
@@ -34,10 +35,10 @@ public record HaSettings(
                 values.getOrDefault("ha", "basic"),
                 isOn(values, "ha-rebalance-on-start"),
                 isOn(values, "ha-auto-rebalance"),
-                number(values, "ha-auto-rebalance-threshold", 0.3),
+                number(values, "ha-auto-rebalance-threshold", 30) / 100,
                 "topsis".equals(values.get("ha-auto-rebalance-method")),
                 (int) number(values, "ha-auto-rebalance-hold-duration", 3),
-                number(values, "ha-auto-rebalance-margin", 0.1),
+                number(values, "ha-auto-rebalance-margin", 10) / 100,
                 values.getOrDefault("shutdown_policy", "conditional"),
                 Math.max(1, (int) number(values, "max_workers", 4)));
     }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -98,11 +97,6 @@ final class Hardware {
         JsonNode datacenter = json(folder, "datacenter.cfg");
         SortedMap<String, String> values = texts(datacenter.path("crs"));
         values.putAll(texts(datacenter.path("ha")));
-        for (String key : List.of("ha-auto-rebalance-threshold", "ha-auto-rebalance-margin")) {
-            values.computeIfPresent(
-                    key,
-                    (_, percent) -> new BigDecimal(percent).movePointLeft(2).toPlainString());
-        }
         settings = HaSettings.of(values);
         managerStatus = text(folder, "manager_status");
         rules = text(folder, "rules_config");
