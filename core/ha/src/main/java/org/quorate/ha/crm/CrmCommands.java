@@ -156,8 +156,7 @@ final class CrmCommands {
         }
         log.info("got crm command: " + line);
         // Proxmox's own tools leave the options out if a node is too old for them, so a migration is valid without
-        // them. A refusal would
-        // break the web interface's button as soon as that sends a new option by default.
+        // them. A refusal would break the web interface's button as soon as that sends a new option by default.
         move.options().forEach((name, value) -> {
             if (!round.env.view().hasMigrationOption(sid, name, value)) {
                 String text =
@@ -203,8 +202,7 @@ final class CrmCommands {
             log.info(ignoring + "node is already in maintenance state");
         } else if (state == NodeState.ONLINE || state == NodeState.MAINTENANCE) {
             // A node is also in maintenance while it shuts down with the policy migrate. Without the request, its
-            // services would
-            // return after its boot.
+            // services would return after its boot.
             status.maintenanceRequests.put(node, true);
         } else {
             log.error(ignoring + "node is not online");
