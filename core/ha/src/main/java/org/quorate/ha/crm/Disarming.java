@@ -66,7 +66,10 @@ final class Disarming {
 
     private void resume(String sid, ServiceEntry entry) {
         String home = round.resource(sid).home();
-        if (home != null && !home.equals(entry.node)) {
+        // The operator has moved a guest off a node that is being fenced. With its new node in the entry, that healthy
+        // node would be fenced instead. The recovery follows the file once the old node is proven to run nothing.
+        boolean awaitsRecovery = isFenced(entry) && round.env.policy().followsGuestFile();
+        if (home != null && !home.equals(entry.node) && !awaitsRecovery) {
             log.info("service '" + sid + "': updating node '" + entry.node + "' => '" + home
                     + "' (changed while disarmed)");
             entry.node = home;
@@ -82,11 +85,15 @@ final class Disarming {
         }
     }
 
+    private static boolean isFenced(ServiceEntry entry) {
+        return entry.state == ServiceState.FENCE || entry.state == ServiceState.RECOVERY;
+    }
+
     /** Returns the services that must settle before the cluster is disarmed. */
     SortedSet<String> deferringServices() {
         SortedSet<String> deferring = new TreeSet<>();
         status.services.forEach((sid, entry) -> {
-            boolean fenced = entry.state == ServiceState.FENCE || entry.state == ServiceState.RECOVERY;
+            boolean fenced = isFenced(entry);
             // A move for a start must end too: its LRM may be carrying it out, and the result would be lost.
             boolean moving = entry.state.isMove()
                     && (entry.state != ServiceState.REQUEST_START_BALANCE

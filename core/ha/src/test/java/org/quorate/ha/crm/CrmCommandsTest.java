@@ -206,6 +206,24 @@ final class CrmCommandsTest {
         assertThat(cluster.runningOn(CT)).isEmpty();
     }
 
+    /** The operator gives up waiting for the fencing, and starts the guest on another node by hand. */
+    @Test
+    void armingDuringADeferredDisarmingFencesNoNodeThatHasTakenAGuestOver() {
+        source.powerOff();
+        cluster.runUntil(() -> cluster.stateOf(VM) == ServiceState.FENCE);
+        cluster.write(PveStore.COMMANDS, "disarm-ha ignore\n");
+        cluster.runUntil(() -> cluster.status().disarm != null);
+        FakeNode other = cluster.node("n3");
+        other.rename(PveStore.guestPath(VM, "n2"), PveStore.guestPath(VM, "n3"));
+        other.running.add(VM);
+        command("arm-ha");
+        cluster.confirmOff("n2");
+        cluster.run(300);
+        assertThat(cluster.log).noneMatch(line -> line.contains("Try to fence node 'n3'"));
+        assertThat(cluster.runningOn(VM)).containsExactly("n3");
+        assertThat(cluster.runningOn(CT)).hasSize(1);
+    }
+
     /** With all load on one of three nodes, the imbalance is 100%. A move of one guest halves it. */
     @ParameterizedTest
     @CsvSource({"99, 10, 1", "100, 10, 0", "0, 0.6, 1", "0, 60, 0", "0, 0, 0"})
