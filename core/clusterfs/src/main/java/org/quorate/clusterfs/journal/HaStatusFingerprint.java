@@ -12,7 +12,13 @@ import java.util.Set;
 final class HaStatusFingerprint {
     /** A result that matters makes the master change a state, and that change is synced with all before it. */
     private static final Set<String> VOLATILE = Set.of(
-            "/timestamp", "/imbalance", "/results", "/quorate/check", "/quorate/expired", "/quorate/seen/1", "/quorate/version/1");
+            "/timestamp",
+            "/imbalance",
+            "/results",
+            "/quorate/check",
+            "/quorate/expired",
+            "/quorate/seen/1",
+            "/quorate/version/1");
 
     /** Members with a longer path are hashed as text, which also limits the depth of the recursion. */
     private static final int LONGEST_PATH = 512;

@@ -78,8 +78,10 @@ class HeartbeatFilterTest {
 
     @Test
     void theMeasuredImbalanceIsNoState() {
-        assertThat(isHeartbeat(MANAGER, "{'master_node':'n1','imbalance':0.2531}")).isFalse();
-        assertThat(isHeartbeat(MANAGER, "{'master_node':'n1','imbalance':2.1E-7}")).isTrue();
+        assertThat(isHeartbeat(MANAGER, "{'master_node':'n1','imbalance':0.2531}"))
+                .isFalse();
+        assertThat(isHeartbeat(MANAGER, "{'master_node':'n1','imbalance':2.1E-7}"))
+                .isTrue();
     }
 
     @Test

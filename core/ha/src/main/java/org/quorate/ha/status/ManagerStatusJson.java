@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -38,7 +39,7 @@ public final class ManagerStatusJson {
     /**
      * Reads the file. Unknown members are kept, except within those that only Quorate writes.
      *
-     * @throws HaException if it is malformed, or has an unknown state for a node
+     * @throws HaException if it is malformed
      */
     public static ManagerStatus parse(String text) {
         JsonNode root = Json.parse(text, "manager_status");
@@ -50,7 +51,7 @@ public final class ManagerStatusJson {
         status.imbalance = root.hasNonNull("imbalance")
                 ? Double.valueOf(root.path("imbalance").asDouble())
                 : null;
-        root.path("node_status").forEachEntry((node, state) -> status.nodes.put(node, nodeState(state, node)));
+        root.path("node_status").forEachEntry((node, state) -> parseNode(status, node, state));
         root.path("service_status").forEachEntry((sid, entry) -> status.services.put(sid, parseEntry(entry)));
         status.unknownMembers = Json.unknown(root, MEMBERS);
         root.path("node_request").forEachEntry((node, request) -> {
@@ -87,7 +88,9 @@ public final class ManagerStatusJson {
                 state.orElse(ServiceState.ERROR),
                 json.path("node").asText(""),
                 json.path("uid").asText(""));
-        entry.unknownState = state.isPresent() ? null : json.path("state").asText();
+        entry.unknownState = state.isPresent()
+                ? null
+                : NotUnderstood.printable(json.path("state").asText());
         entry.unknownMembers = Json.unknown(json, ENTRY_MEMBERS);
         entry.target = Json.text(json, "target");
         entry.timeout = Json.text(json, "timeout");
@@ -129,10 +132,16 @@ public final class ManagerStatusJson {
                 json.path("replaceable").asInt() != 0);
     }
 
-    private static NodeState nodeState(JsonNode value, String node) {
-        return Json.keyword(NodeState.class, value)
-                .orElseThrow(() -> new HaException(
-                        "manager_status has the unknown state '" + value.asText() + "' for '" + node + "'"));
+    /** The master finds a node's state anew in each round. If the file were refused instead, no LRM would get any order. */
+    private static void parseNode(ManagerStatus status, String node, JsonNode word) {
+        Optional<NodeState> state = Json.keyword(NodeState.class, word);
+        status.nodes.put(node, state.orElse(NodeState.UNKNOWN));
+        if (state.isEmpty()) {
+            status.noteNotUnderstood(
+                    Objects.requireNonNullElse(status.timestamp, 0L),
+                    "the state '" + word.asText() + "' of node " + node,
+                    "the node's presence decides");
+        }
     }
 
     /** Returns the content of the file, in one line. What the services do not depend on is left out if the file would be too large with it. */

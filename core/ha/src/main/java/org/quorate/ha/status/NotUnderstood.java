@@ -17,9 +17,9 @@ public record NotUnderstood(long atSeconds, String text, String outcome) {
         outcome = printable(outcome);
     }
 
-    private static String printable(String text) {
+    static String printable(String text) {
         String cut = text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH - 3) + "...";
-        return cut.replaceAll("[\\p{Cc}\\p{Cs}]", "?");
+        return cut.replaceAll("[\\p{Cc}\\p{Cf}\\p{Cs}]", "?");
     }
 
     /** Returns whether it is no longer shown. A clock that is set back far has that effect too. */

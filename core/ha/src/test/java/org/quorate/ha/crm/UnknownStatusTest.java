@@ -142,6 +142,28 @@ final class UnknownStatusTest {
     }
 
     @Test
+    void theWordOfAnUnknownStateIsShortAndPrintable() {
+        ManagerStatus status = ManagerStatusJson.parse("""
+                {"service_status":{"vm:100":{"node":"a","state":"a\\n\\u001b[2J\\u202e%s"}}}""".formatted("x".repeat(100_000)));
+        assertThat(requireNonNull(status.services.get(VM)).stateWord())
+                .startsWith("a??[2J?x")
+                .hasSize(NotUnderstood.MAX_LENGTH);
+    }
+
+    @Test
+    void anUnknownStateOfANodeIsReportedAndStopsNoManagement() throws IOException {
+        runGuestAndStopDaemons();
+        edit(PveStore.MANAGER_STATUS, json -> json.withObject("/node_status").put("n3", "draining"));
+        cluster.add("vm:101", "n3");
+        startDaemons();
+        assertThat(cluster.runningOn("vm:101")).containsExactly("n3");
+        assertThat(cluster.runningOn(VM)).containsExactly("n2");
+        assertThat(cluster.status().notUnderstood)
+                .extracting(NotUnderstood::text)
+                .containsExactly("the state 'draining' of node n3");
+    }
+
+    @Test
     void anUnknownDisarmModeIsReportedAndCanBeEnded() throws IOException {
         runGuestAndStopDaemons();
         edit(
