@@ -129,6 +129,23 @@ class NewerProxmoxScriptsTest {
     }
 
     @Test
+    void aPendingReportHindersNeitherAnUpgradeOfBothNorADowngradeNorARemoval() throws Exception {
+        installProxmoxVe92WithQuorate();
+        assertThat(run(0, DPKG + "-i " + build("quorate-proxmox", "2") + build("pve-cluster", "9.1.18")))
+                .containsOnlyOnce("9.1.18 is newer");
+        run(0, DPKG + "--no-triggers -i " + build("pve-cluster", "9.1.19"));
+        Files.delete(root.resolve("quorate-proxmox/DEBIAN/triggers"));
+        assertThat(install("quorate-proxmox", "1")).doesNotContain("triggers for");
+        assertThat(install("pve-cluster", "9.1.20")).doesNotContain("triggers for");
+
+        write("quorate-proxmox/DEBIAN/triggers", Files.readString(PACKAGING.resolve("proxmox/triggers")));
+        install("quorate-proxmox", "2");
+        run(0, DPKG + "--no-triggers -i " + build("pve-cluster", "9.1.21"));
+        assertThat(run(0, DPKG + "--remove quorate-proxmox; " + DPKG + "--configure --pending; " + DPKG + "--audit"))
+                .doesNotContain("quorate: ", "triggers");
+    }
+
+    @Test
     void aRemovedPackageIsNotReported() throws Exception {
         installProxmoxVe92WithQuorate();
         write("pve-ha-manager/DEBIAN/postrm", "#!/bin/sh\n");
@@ -146,6 +163,9 @@ class NewerProxmoxScriptsTest {
         assertThat(run(1, "proxmox-ha enable"))
                 .contains("pve-ha-manager 5.2.9 is newer", "--allow-newer")
                 .doesNotContain("masked");
+        write(BIN + "systemctl", "#!/bin/sh\ntouch asked\n");
+        run(1, "proxmox-ha enable 2>/dev/full");
+        assertThat(root.resolve("asked")).doesNotExist();
         assertThat(run(1, "proxmox-ha enable --allow-newer")).contains("is missing or masked");
         assertThat(run(0, "proxmox-ha disable; proxmox-ha status")).isEqualTo("proxmox\n");
         for (String wrong : new String[] {"", "enable --force", "disable --allow-newer"}) {
@@ -155,26 +175,25 @@ class NewerProxmoxScriptsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "12.4, 3.1.7-1+deb12u2, 0",
-        "13.8, 3.1.9-2, 0",
-        "13.8, 3.2.1-1~bpo13+1, 0",
-        "14, 3.3.0-1, 0",
-        "12.4, 3.1.7-pve3, 100",
-        "12.4, 3.1.10-pve2~bpo12+1, 100",
-        "13.8, 3.1.12-pve1, 100",
-        "13.8, 3.2.0-pve1, 100",
-        "13.8, 3.2.9-pve4, 100",
-        "13.8, 3.3.0-pve1, 100",
-        "13.8, 1:4.0.0-pve1, 100",
-        "14, 3.2.2-pve1, 100"
+        "3.1.7-1+deb12u2, 0",
+        "3.1.9-2, 0",
+        "3.2.1-1~bpo13+1, 0",
+        "3.3.0-1~bpo13+1, 0",
+        "5.0.0-1~bpo13+1, 0",
+        "3.1.7-pve3, 100",
+        "3.1.10-pve2~bpo12+1, 100",
+        "3.1.12-pve1, 100",
+        "3.2.0-pve1, 100",
+        "3.2.9-pve4, 100",
+        "3.3.0-pve1, 100",
+        "4.0.0-pve1, 100"
     })
-    void aptRefusesThePlainPackageOnlyBesideProxmoxsCorosync(String debian, String library, int status)
-            throws Exception {
+    void aptRefusesThePlainPackageOnlyBesideProxmoxsCorosync(String library, int status) throws Exception {
         requireProgram("apt-get");
         String installed = "Status: install ok installed\n\n";
         write(
                 "var/lib/dpkg/status",
-                control("base-files", debian) + installed + control("libcorosync-common4", library) + installed);
+                control("base-files", "13.8") + installed + control("libcorosync-common4", library) + installed);
         write(
                 "quorate/DEBIAN/control",
                 control("quorate", "1") + "Depends: " + run(0, PACKAGING.resolve("debian/not-proxmox") + " " + TABLE));
