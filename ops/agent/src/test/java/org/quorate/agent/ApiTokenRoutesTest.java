@@ -148,6 +148,8 @@ class ApiTokenRoutesTest {
                 "token-policy: max-lifetime=1h|''|max-lifetime: type check",
                 "token-policy: require-expiry=1,require-expiry=0|''|require-expiry: type check",
                 "token-policy require-expiry=1|''|must begin with",
+                "\u00a0token-policy: require-expiry=1|''|must begin with",
+                "\uFEFFtoken-policy: require-expiry=1|''|requires an expiry",
                 "Token_Policy: require-expiry=1|''|must begin with"
             })
     void aPolicyThatForbidsATokenOrIsNotUnderstoodRefusesIt(String line, String form, String reason)

@@ -110,6 +110,13 @@ class InventoryRoutesTest {
         assertThat(service.asRoot("GET /cluster/nextid", "").responseText()).contains(answer);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"\uFEFFnext-id: lower=500\r\n", "\r\rnext-id: lower=500\r", "next-id: x\n\tnext-id:lower=500"})
+    void theNextIdFollowsAFileFromAnyEditor(String file) throws IOException {
+        service.put("/etc/pve/datacenter.cfg", file);
+        assertThat(get("/cluster/nextid")).contains("'500'");
+    }
+
     @Test
     void theFirstEntryOfTheStatusHasAValidClusterId() throws IOException {
         String id = "abcdefghij234567klmn";

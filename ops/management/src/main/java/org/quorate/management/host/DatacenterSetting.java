@@ -18,15 +18,15 @@ public record DatacenterSetting(String key, ParameterSchema properties) {
 
     /** Returns the properties. It throws unless it understands all of them, because it would otherwise lift a restriction. */
     public ValidatedParameters read(FileAccess files) throws IOException {
-        String text = files.text(FILE);
-        Pattern misspelled =
-                Pattern.compile("(?m)^(?!\\h*" + key + ":)[^\\w#\\n]*(?i)" + key.replace("-", ".?") + "(?![\\w-])");
-        if (misspelled.matcher(text).find()) {
-            throw refusal("its line must begin with '" + key + ":'");
+        Pattern meant = Pattern.compile("(?i)^[^\\w#]*" + key.replace("-", ".?") + "(?![\\w-])");
+        String value = "";
+        for (String line : files.text(FILE).lines().filter(meant.asPredicate()).toList()) {
+            value = DatacenterConfig.parse(line, _ -> {}).values().get(key);
+            if (value == null) {
+                throw refusal("its line must begin with '" + key + ":'");
+            }
         }
-        // The HA status and the doctor report the other faults of this file.
-        Map<String, String> values = PropertyString.parse(
-                DatacenterConfig.parse(text, _ -> {}).values().getOrDefault(key, ""), "");
+        Map<String, String> values = PropertyString.parse(value, "");
         Map<String, String> objections = properties.validate(values);
         if (!objections.isEmpty()) {
             throw refusal(objections.entrySet().stream()
