@@ -111,7 +111,8 @@ class InventoryRoutesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\uFEFFnext-id: lower=500\r\n", "\r\rnext-id: lower=500\r", "next-id: x\n\tnext-id:lower=500"})
+    @ValueSource(
+            strings = {"\uFEFFnext-id: lower=500\r\n", "\r\rnext-id: lower=500\r", "next-id: x\n\tnext-id:lower=500"})
     void theNextIdFollowsAFileFromAnyEditor(String file) throws IOException {
         service.put("/etc/pve/datacenter.cfg", file);
         assertThat(get("/cluster/nextid")).contains("'500'");

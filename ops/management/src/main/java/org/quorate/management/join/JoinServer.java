@@ -26,6 +26,7 @@ import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.host.StaleFiles;
 import org.quorate.management.host.VoteChange;
+import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.ProvingNodeList;
 import org.quorate.management.keys.Secrets;
@@ -113,6 +114,10 @@ public final class JoinServer {
         if (isQuorate && !awaited.isEmpty()) {
             table.fail("files", "on " + here + ", " + StaleFiles.problem(awaited), StaleFiles.REMEDY);
             return answer;
+        }
+        // The new node needs its certificate only when it is a member, and can no longer roll back.
+        if (isQuorate && new ClusterCertificates(managedHost).hasMismatchedCa()) {
+            table.fail("CA", ClusterCertificates.MISMATCH_PROBLEM, ClusterCertificates.MISMATCH_REMEDY);
         }
         requireNoOtherJoin(parameters.text("node"));
         try {

@@ -152,9 +152,6 @@ public final class CaRotation {
     private void replaceCertificates(
             ClusterCertificates.Authority ca, List<NodeKey> nodes, CaLock lock, OperatorConsole operator)
             throws IOException, GeneralSecurityException {
-        lock.renew();
-        etcPve.write(ClusterCertificates.CA_KEY, Pem.of(ca.key().getPrivate()));
-        etcPve.write(ClusterCertificates.CA, Pem.of(ca.certificate()));
         for (NodeKey node : nodes) {
             byte[] certificate = certificates.issue(node.names, node.key, ca, lock);
             if (replacesAllKeys) {
@@ -165,5 +162,10 @@ public final class CaRotation {
             operator.print("issued a new certificate for " + node.names.name() + ", fingerprint "
                     + certificates.fingerprint(node.names.name()));
         }
+        // The CA comes last. If it is an operator's, a repeated command needs it to recognize the remaining
+        // certificates.
+        lock.renew();
+        etcPve.write(ClusterCertificates.CA_KEY, Pem.of(ca.key().getPrivate()));
+        etcPve.write(ClusterCertificates.CA, Pem.of(ca.certificate()));
     }
 }

@@ -52,6 +52,11 @@ public final class ClusterCertificates {
     /** The cluster-wide lock of the ticket keys. It is also a part of the {@link CaLock}. */
     static final String LOCK = "authkey";
 
+    public static final String MISMATCH_PROBLEM = CA + " does not match its key, " + CA_KEY;
+    public static final String MISMATCH_REMEDY =
+            "If a rotation was interrupted, run it again. Otherwise restore the file, or run 'pvecm ca rotate'.";
+    private static final String MISMATCH = MISMATCH_PROBLEM + ". " + MISMATCH_REMEDY;
+
     private static final int NODE_DAYS = 730;
     private static final int CA_RENEWAL_DAYS = 732;
     private static final int LEAST_DAYS_LEFT = 14;
@@ -89,10 +94,14 @@ public final class ClusterCertificates {
         return certificate.getIssuerX500Principal().getName().contains("O=" + CertificateIssuer.CA_ORGANIZATION);
     }
 
-    /** Returns whether a node certificate is neither from a CA that a cluster has generated, nor from the present CA. */
+    /**
+     * Returns whether the operator has made a node's certificate. If the CA is the operator's too, only the subject tells
+     * such a certificate from those that the cluster has signed with that CA.
+     */
     boolean isCustom(X509Certificate certificate) throws IOException {
         return !isIssuedByCluster(certificate)
-                && Pem.certificates(files.bytes(CA)).stream().limit(1).noneMatch(ca -> isSignedBy(certificate, ca));
+                && !(certificate.getSubjectX500Principal().getName().contains("OU=" + CertificateIssuer.NODE_UNIT)
+                        && isSignedByCa(certificate));
     }
 
     public static Path keyOf(Path certificate) {
@@ -125,12 +134,15 @@ public final class ClusterCertificates {
         try (CaLock lock = CaLock.take(managedHost, operator)) {
             ensureTicketKeys(operator);
             ensureKey(WWW_KEY, KeyPairSource.Type.RSA_2048, operator);
-            Authority authority = ensureAuthority(lock, operator);
+            ensureAuthority(lock, operator);
             Path file = nodeCertificate(node);
             KeyPair key = ensureKey(keyOf(file), KeyPairSource.Type.RSA_2048, operator);
             X509Certificate present = fitting(file, key);
-            if (force || present == null || isStale(present, authority.certificate, listened)) {
+            if (force || present == null || isStale(present, listened)) {
+                Authority authority = authority().orElseThrow(() -> new OperationException(MISMATCH));
                 managedHost.etcPve().write(file, issue(ownNames(listened), key, authority, lock));
+            } else if (hasMismatchedCa()) {
+                operator.warn(MISMATCH);
             }
         } catch (GeneralSecurityException e) {
             throw cannotSign(e);
@@ -144,17 +156,14 @@ public final class ClusterCertificates {
     /** Returns whether {@link #renewCa} has something to do. It is false on Proxmox VE, whose daily update has that job. */
     public boolean needsCaRenewal() throws IOException {
         return !managedHost.hasPveproxy()
-                && Pem.certificates(files.bytes(CA)).stream().limit(1).anyMatch(this::isDue)
+                && ca().filter(this::isDue).isPresent()
                 && authority().isPresent();
     }
 
     /** Renews the CA if it is due. Its key and its subject stay, and so do the nodes' certificates and their fingerprints. */
     public void renewCa(OperatorConsole operator) throws IOException {
         try (CaLock lock = CaLock.take(managedHost, operator)) {
-            Optional<Authority> present = authority();
-            if (present.isPresent()) {
-                Authority _ = renewIfDue(present.get(), lock, operator);
-            }
+            renewIfDue(lock, operator);
         } catch (GeneralSecurityException e) {
             throw cannotSign(e);
         }
@@ -168,13 +177,13 @@ public final class ClusterCertificates {
      */
     public boolean needsRenewal() throws IOException {
         List<X509Certificate> own = Pem.certificates(files.bytes(nodeCertificate(managedHost.name())));
-        List<X509Certificate> authority = Pem.certificates(files.bytes(CA));
-        if (managedHost.hasPveproxy() || own.isEmpty() || authority.isEmpty() || !isIssuedByCluster(own.getFirst())) {
+        X509Certificate ca = ca().orElse(null);
+        if (managedHost.hasPveproxy() || own.isEmpty() || ca == null || !isIssuedByCluster(own.getFirst())) {
             return false;
         }
-        if (daysLeft(authority.getFirst()) < 2 * LEAST_DAYS_LEFT) {
-            throw new OperationException("the cluster's CA expires at "
-                    + authority.getFirst().getNotAfter().toInstant() + "; run 'pvecm rotate ca'");
+        if (daysLeft(ca) < 2 * LEAST_DAYS_LEFT) {
+            throw new OperationException(
+                    "the cluster's CA expires at " + ca.getNotAfter().toInstant() + "; run 'pvecm rotate ca'");
         }
         return daysLeft(own.getFirst()) < LEAST_DAYS_LEFT
                 || lacksAddress(
@@ -253,6 +262,19 @@ public final class ClusterCertificates {
         return key;
     }
 
+    private Optional<X509Certificate> ca() throws IOException {
+        return Pem.certificates(files.bytes(CA)).stream().findFirst();
+    }
+
+    /**
+     * Returns whether the CA's key and certificate are intact, but do not belong together. Nothing is signed or replaced
+     * then, because a stalled rotation, or an operator who installs a CA, may be about to write the second file.
+     */
+    public boolean hasMismatchedCa() throws IOException {
+        KeyPair key = PrivateKeys.readPair(files.bytes(CA_KEY)).orElse(null);
+        return key != null && ca().isPresent() && fitting(CA, key) == null;
+    }
+
     /** Returns nothing unless the CA's key and certificate are intact and belong together. */
     private Optional<Authority> authority() throws IOException {
         KeyPair key = PrivateKeys.readPair(files.bytes(CA_KEY)).orElse(null);
@@ -261,29 +283,18 @@ public final class ClusterCertificates {
                 : Optional.ofNullable(fitting(CA, key)).map(ca -> new Authority(key, ca));
     }
 
-    private Authority ensureAuthority(CaLock lock, OperatorConsole operator)
-            throws IOException, GeneralSecurityException {
-        Optional<Authority> present = authority();
-        if (present.isPresent()) {
-            return renewIfDue(present.get(), lock, operator);
-        }
-        // A stalled rotation, or an operator who installs a CA, may be about to write the second file. A certificate
-        // of ours would replace theirs, or sign under a name that the CA is about to lose.
-        if (PrivateKeys.readPair(files.bytes(CA_KEY)).isPresent()
-                && !Pem.certificates(files.bytes(CA)).isEmpty()) {
-            throw new OperationException(
-                    CA + " does not match its key, " + CA_KEY
-                            + ". If a rotation was interrupted, run it again. Otherwise restore the file, or run 'pvecm ca rotate'.");
+    private void ensureAuthority(CaLock lock, OperatorConsole operator) throws IOException, GeneralSecurityException {
+        if (authority().isPresent() || hasMismatchedCa()) {
+            renewIfDue(lock, operator);
+            return;
         }
         lock.renew();
         keepAside(CA, "is damaged or has lost its key, so the other nodes also need 'pvecm updatecerts'", operator);
-        // Otherwise an interruption after the new key would leave the mismatch above.
+        // Otherwise an interruption after the new key would leave a mismatch.
         files.deleteIfExists(CA);
         KeyPair key = ensureKey(CA_KEY, KeyPairSource.Type.RSA_4096, operator);
-        Authority made = newAuthority(key);
         lock.renew();
-        managedHost.etcPve().write(CA, Pem.of(made.certificate));
-        return made;
+        managedHost.etcPve().write(CA, Pem.of(newAuthority(key).certificate));
     }
 
     Authority newAuthority(KeyPair key) throws GeneralSecurityException {
@@ -295,16 +306,19 @@ public final class ClusterCertificates {
         return (daysLeft(ca) < CA_RENEWAL_DAYS || ca.getKeyUsage() == null) && isSignedBy(ca, ca);
     }
 
-    private Authority renewIfDue(Authority present, CaLock lock, OperatorConsole operator)
-            throws IOException, GeneralSecurityException {
-        if (!isDue(present.certificate)) {
-            return present;
+    private void renewIfDue(CaLock lock, OperatorConsole operator) throws IOException, GeneralSecurityException {
+        Authority present = authority().orElse(null);
+        if (present == null || !isDue(present.certificate)) {
+            return;
         }
         X509Certificate renewed = issuer().renewedCa(present.certificate, present.key.getPrivate());
         lock.renew();
         managedHost.etcPve().write(CA, Pem.withFirst(renewed, files.text(CA)));
         operator.print("renewed the cluster's CA; give the new " + CA + " to the clients that trust it");
-        return new Authority(present.key, renewed);
+    }
+
+    private boolean isSignedByCa(X509Certificate certificate) throws IOException {
+        return ca().filter(ca -> isSignedBy(certificate, ca)).isPresent();
     }
 
     private static boolean isSignedBy(X509Certificate certificate, X509Certificate ca) {
@@ -344,12 +358,9 @@ public final class ClusterCertificates {
      * Returns whether a node certificate was issued by an earlier cluster CA, expires soon or lacks an address. A certificate that the
      * operator obtained from another CA is never stale.
      */
-    private boolean isStale(X509Certificate present, X509Certificate authority, List<IpAddress> addresses)
-            throws IOException {
+    private boolean isStale(X509Certificate present, List<IpAddress> addresses) throws IOException {
         return isIssuedByCluster(present)
-                && (!isSignedBy(present, authority)
-                        || daysLeft(present) < LEAST_DAYS_LEFT
-                        || lacksAddress(present, addresses));
+                && (!isSignedByCa(present) || daysLeft(present) < LEAST_DAYS_LEFT || lacksAddress(present, addresses));
     }
 
     private long daysLeft(X509Certificate certificate) {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import java.util.Objects;
@@ -63,6 +64,9 @@ public final class CertificateIssuer {
     private static final Duration TEN_YEARS = Duration.ofDays(3650);
     /** Certificates of a cluster are valid from yesterday, because the clock of another node may be behind. */
     private static final Duration BACKDATING = Duration.ofDays(1);
+    /** The organizational unit in the subject of a node's certificate. */
+    public static final String NODE_UNIT = "PVE Cluster Node";
+
     /** The maximum length of a common name in RFC 5280. */
     private static final int MAX_COMMON_NAME = 64;
 
@@ -128,13 +132,14 @@ public final class CertificateIssuer {
 
     /**
      * Returns a self-signed CA again, with the end and the extensions of a new one. Its other extensions stay, because they may restrict
-     * it. Its start stays too, so that a node whose clock is years ahead cannot make it invalid for the others.
+     * it. Its validity only grows, so that a node whose clock is wrong by years cannot make it invalid for the others.
      */
     public X509Certificate renewedCa(X509Certificate ca, PrivateKey key) throws GeneralSecurityException {
         X509CertificateHolder old = new JcaX509CertificateHolder(ca);
         Instant from = ca.getNotBefore().toInstant();
-        Duration validity =
-                Duration.between(from, clock.instant().minus(BACKDATING).plus(TEN_YEARS));
+        Instant until = Collections.max(List.of(
+                ca.getNotAfter().toInstant(), clock.instant().minus(BACKDATING).plus(TEN_YEARS)));
+        Duration validity = Duration.between(from, until);
         X509v3CertificateBuilder builder =
                 builder(old.getSubject(), randomSerial(), from, validity, old.getSubject(), ca.getPublicKey());
         for (Object type : old.getExtensionOIDs()) {
@@ -164,7 +169,7 @@ public final class CertificateIssuer {
             NodeNames node, PublicKey key, BigInteger serial, Duration validity, X509Certificate ca, PrivateKey caKey)
             throws GeneralSecurityException {
         X500Name subject = name(
-                part(BCStyle.OU, "PVE Cluster Node"),
+                part(BCStyle.OU, NODE_UNIT),
                 part(BCStyle.O, PRODUCT),
                 part(BCStyle.CN, node.fullName.length() > MAX_COMMON_NAME ? node.name : node.fullName));
         List<GeneralName> names =

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.host.EtcPve;
+import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.simulation.OperationScenario.Operation;
 import org.quorate.management.x509.Pem;
 
@@ -102,12 +103,75 @@ class ClusterCaTest {
         assertThat(renewed.getKeyUsage()).isNotNull();
         assertThat(renewed.getBasicConstraints()).isZero();
         assertThat(renewed.getNotBefore()).isEqualTo(old.getNotBefore());
+        assertThat(renewed.getNotAfter()).isEqualTo(old.getNotAfter());
         for (String extension : List.of("2.5.29.14", "2.5.29.30")) {
             assertThat(renewed.getExtensionValue(extension)).isNotNull().isEqualTo(old.getExtensionValue(extension));
         }
         assertThat(file(cluster, CA)).endsWith(Files.readString(directory.resolve("root.pem")));
         assertChainsVerify(cluster, "a");
         assertChainsVerify(after(cluster, caRotate()), "a", "b", "c");
+    }
+
+    @Test
+    void aRotationAwayFromAnOperatorsCaCanBeRepeatedAfterAnyStep() throws Exception {
+        FakeCluster start = after(THREE, installCa(""));
+        for (String node : List.of("a", "b", "c")) {
+            start = after(start, on(node, (host, operator) -> new ClusterCertificates(host).update(true, operator)));
+        }
+        for (int step = 0; ; step++) {
+            FakeCluster cluster = start.copy();
+            FaultPlan plan = new FaultPlan(step, InjectedFault.KILL, "");
+            cluster.plan = plan;
+            boolean _ = caRotate().run(cluster);
+            if (!plan.hasStruck()) {
+                assertThat(step).isGreaterThan(10);
+                return;
+            }
+            cluster.plan = null;
+            cluster.advance(Duration.ofMinutes(3));
+            FakeCluster repeated = after(cluster, caRotate());
+            for (String node : List.of("a", "b", "c")) {
+                assertThat(parse(file(repeated, "nodes/" + node + "/pve-ssl.pem"))
+                                .getIssuerX500Principal())
+                        .as("%s after step %d", node, step)
+                        .isEqualTo(parse(file(repeated, CA)).getSubjectX500Principal());
+            }
+        }
+    }
+
+    @Test
+    void aCertificateThatTheOperatorHasSignedWithTheCaStaysWithItsKey() throws Exception {
+        Operation installCa = installCa("");
+        String _ = openssl("req -x509 -config settings -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj /CN=b"
+                + " -CA own.pem -CAkey own.key -keyout b.key -out b.pem");
+        String key = Files.readString(directory.resolve("b.key"));
+        String certificate = Files.readString(directory.resolve("b.pem"));
+        FakeCluster rotated = after(
+                THREE,
+                installCa,
+                write("a", "nodes/b/pve-ssl.key", key),
+                write("a", "nodes/b/pve-ssl.pem", certificate),
+                rotateCa());
+        assertThat(file(rotated, "nodes/b/pve-ssl.key")).isEqualTo(key);
+        assertThat(file(rotated, "nodes/b/pve-ssl.pem")).isEqualTo(certificate);
+    }
+
+    @Test
+    void aCaThatCannotSignStopsOnlyWhatNeedsACertificate() {
+        FakeCluster cluster = after(THREE, write("b", KEY, file(ROTATED, KEY)));
+        assertThat(updatecerts().run(cluster)).as("%s", cluster.transcript).isTrue();
+        assertThat(cluster.transcript).anyMatch(line -> line.contains("does not match its key"));
+        for (String name : List.of(CA, "nodes/a/pve-ssl.pem")) {
+            assertThat(file(cluster, name)).isEqualTo(file(THREE, name));
+        }
+    }
+
+    @Test
+    void aCaThatCannotSignRefusesAJoinBeforeAnythingChanges() {
+        FakeCluster cluster = withMachine(after(THREE, write("b", KEY, file(ROTATED, KEY))), "d", "d", 4);
+        assertThat(add("d").run(cluster)).isFalse();
+        assertThat(cluster.transcript).anyMatch(line -> line.contains("pvecm ca rotate"));
+        assertThat(file(cluster, "corosync.conf")).isEqualTo(file(THREE, "corosync.conf"));
     }
 
     @Test

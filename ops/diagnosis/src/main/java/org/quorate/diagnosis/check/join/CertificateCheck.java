@@ -100,7 +100,11 @@ public final class CertificateCheck extends HealthCheck {
             finding.suggestFix(
                     "The cluster has not issued it. Install a valid certificate with its key as pveproxy-ssl.pem and pveproxy-ssl.key, or delete both files and run 'pvecm updatecerts'.");
         } else if (isCa && certificate.fault().isEmpty()) {
-            finding.suggestFix("Check the clocks. If they are right, renew the CA with 'quorate pvecm updatecerts'.");
+            // A renewal keeps the start of the CA.
+            finding.suggestFix("Check the clocks. If they are right, "
+                    + (certificate.notBeforeMs() > nowMs
+                            ? "replace the CA with 'quorate pvecm ca rotate'."
+                            : "renew the CA with 'quorate pvecm updatecerts'."));
         } else if (isCa && certificate.notAfterMs() != 0) {
             finding.suggestFix(
                     "Restore the CA's key if you can: 'quorate fs log PATH' lists its earlier versions. Otherwise, or if a rotation was"

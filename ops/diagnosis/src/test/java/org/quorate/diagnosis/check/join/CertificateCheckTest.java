@@ -27,6 +27,15 @@ class CertificateCheckTest {
     }
 
     @Test
+    void aCaFromTheFutureIsNotLeftToARenewal() {
+        Finding finding = FakeMounts.cluster()
+                .all("/tree/trust/certificates/0/not_before_ms", 8_000_000_000_000L)
+                .all("/tree/trust/certificates/0/not_after_ms", 9_000_000_000_000L)
+                .first(new CertificateCheck(), Severity.FAILURE);
+        assertThat(finding.advice()).contains("Check the clocks", "pvecm ca rotate");
+    }
+
+    @Test
     void aLostCaIsReportedOnce() {
         assertThat(FakeMounts.cluster()
                         .all("/tree/trust/certificates/0/fault", "is missing")
