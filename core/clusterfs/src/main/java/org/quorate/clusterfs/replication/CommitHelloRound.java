@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ import org.quorate.clusterfs.tree.TreeIndex;
 final class CommitHelloRound {
     private final List<CpgProcessId> members;
     private final long forkId;
-    private final Map<CpgProcessId, CommitHello> hellos = new TreeMap<>();
+    private final SortedMap<CpgProcessId, CommitHello> hellos = new TreeMap<>();
     private final Map<CpgProcessId, TreeVersion> others = new HashMap<>();
     private List<Integer> newerFilesOn = List.of();
     private @Nullable CommitLogRecovery recovery;
@@ -87,9 +88,11 @@ final class CommitHelloRound {
 
     /** Returns how many members before this one have sent a hello. */
     int rankOf(CpgProcessId member) {
-        return (int) hellos.keySet().stream()
-                .takeWhile(other -> !other.equals(member))
-                .count();
+        return hellos.headMap(member).size();
+    }
+
+    boolean lacksHelloOf(CpgProcessId member) {
+        return others.containsKey(member);
     }
 
     boolean isMixed() {

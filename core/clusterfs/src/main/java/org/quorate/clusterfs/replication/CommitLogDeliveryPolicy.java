@@ -168,13 +168,18 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         @Override
         public boolean statesCompared(List<TreeIndexComparison.Member> members, TreeIndexComparison exchange) {
             isExchangeDue = false;
-            store(() -> divergence.statesCompared(members, exchange, round.isMixed()));
+            store(() -> divergence.statesCompared(members, exchange, round));
             return !machine.mode().isOut();
         }
     }
 
     QuorumSync fsync() {
         return fsync;
+    }
+
+    /** See {@link CommittingMember#isSettled}. */
+    boolean isSettled() {
+        return machine.maySend() && log.applied() == log.end();
     }
 
     StaleFilesWait staleFiles() {

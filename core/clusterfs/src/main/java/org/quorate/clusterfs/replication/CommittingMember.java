@@ -1,7 +1,6 @@
 package org.quorate.clusterfs.replication;
 
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.quorate.base.RingId;
 import org.quorate.clusterfs.commit.BackgroundSync;
@@ -20,8 +19,6 @@ import org.quorate.clusterfs.tree.Result;
 public final class CommittingMember {
     private final GroupReplicator replicator;
     private final CommitLogDeliveryPolicy policy;
-    private final CommitLog commits;
-    private BooleanSupplier maySend = () -> false;
 
     /**
      * Creates a member that has not joined its group yet.
@@ -37,11 +34,14 @@ public final class CommittingMember {
             CpgGroupConnection connection,
             LogSink log,
             ReplicationSettings settings) {
-        this.replicator = new GroupReplicator(PmxcfsGroup.DCDB, self, files, connection, log, settings, machine -> {
-            maySend = machine::maySend;
-            return new CommitLogDeliveryPolicy(machine, files, commits, archive, disk);
-        });
-        this.commits = commits;
+        this.replicator = new GroupReplicator(
+                PmxcfsGroup.DCDB,
+                self,
+                files,
+                connection,
+                log,
+                settings,
+                machine -> new CommitLogDeliveryPolicy(machine, files, commits, archive, disk));
         this.policy = (CommitLogDeliveryPolicy) replicator.policy();
     }
 
@@ -51,7 +51,7 @@ public final class CommittingMember {
 
     /** Returns whether a change would be sent at once, and no delivered change is waiting to be applied before it. */
     public boolean isSettled() {
-        return replicator.isMember() && maySend.getAsBoolean() && commits.applied() == commits.end();
+        return replicator.isMember() && policy.isSettled();
     }
 
     /** Reports a new connection to corosync, before the group is joined through it. */

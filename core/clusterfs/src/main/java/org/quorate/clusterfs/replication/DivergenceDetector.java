@@ -1,7 +1,9 @@
 package org.quorate.clusterfs.replication;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.quorate.base.log.EventCode;
@@ -19,11 +21,12 @@ import org.quorate.clusterfs.tree.TreeIndex;
 
 /**
  * Tells in a state exchange whether a member has diverged from this one, or is merely behind or ahead. Proxmox's pmxcfs says nothing when
- * its checksum differs: it leaves, and returns with its index. That index shows a divergence in two cases:
+ * its checksum differs: it leaves, and returns with its index. That index shows a divergence in three cases:
  *
  * <ul>
  *   <li>This tree had the same version, with other entries.
  *   <li>Its version is higher, although this member has been delivered every change since the two were in sync.
+ *   <li>Its version is below that of a comparison at which it was a member, so it has refused a change that was applied here.
  * </ul>
  */
 final class DivergenceDetector {
@@ -49,8 +52,11 @@ final class DivergenceDetector {
 
     private long recordUntil;
 
-    /** The members that were in sync with this one in the ring {@link #peersRing}, which it has not left since. */
-    private final Set<CpgProcessId> peers = new HashSet<>();
+    /**
+     * The members that were in sync with this one in the ring {@link #peersRing}, which it has not left since. Each has the version up to
+     * which it is known to have been delivered the changes.
+     */
+    private final Map<CpgProcessId, Long> peers = new HashMap<>();
 
     private long peersRing;
 
@@ -59,6 +65,7 @@ final class DivergenceDetector {
 
     private long agreed;
 
+    /** When {@link #compared} was last moved, or an exchange ended. */
     private long comparedAt;
 
     /** The nodes whose trees are known to have diverged from this one, and may still replace it. */
@@ -102,7 +109,7 @@ final class DivergenceDetector {
     /** Reports that all members of a mixed group count as being in sync. */
     void inSync() {
         forgetPeersOfOtherRings();
-        peers.addAll(machine.members().all());
+        machine.members().all().forEach(member -> peers.putIfAbsent(member, 0L));
         record(true);
     }
 
@@ -119,18 +126,19 @@ final class DivergenceDetector {
     }
 
     void comparisonRequested(boolean isMixed) {
+        if (isMixed) {
+            inSync();
+        }
         // A member that differed in the last comparison is about to leave, or has left. What was refused before it is
         // needed until it returns.
         Set<Integer> present = machine.members().nodeIds();
-        boolean areAllPresent = peers.stream().allMatch(peer -> present.contains(peer.nodeId()));
+        boolean areAllPresent = peers.keySet().stream().allMatch(peer -> present.contains(peer.nodeId()));
         if (machine.elapsed() - comparedAt >= (areAllPresent ? LEFT_WITHIN : RETURNED_WITHIN)) {
             agreed = compared;
             compared = version();
             comparedAt = machine.elapsed();
             refused.dropBefore(agreed);
-        }
-        if (isMixed) {
-            inSync();
+            machine.members().all().forEach(member -> peers.replace(member, compared));
         }
     }
 
@@ -144,32 +152,36 @@ final class DivergenceDetector {
      * Judges the states of an exchange, before the leader's tree replaces any other. Commit logs explain their own differences, so an
      * unmixed group is judged only as what is left of a mixed one.
      */
-    void statesCompared(List<TreeIndexComparison.Member> members, TreeIndexComparison exchange, boolean isMixed)
+    void statesCompared(List<TreeIndexComparison.Member> members, TreeIndexComparison exchange, CommitHelloRound round)
             throws StoreException {
         forgetPeersOfOtherRings();
         Set<CpgProcessId> synced = exchange.synced();
         for (TreeIndexComparison.Member member : members) {
             CpgProcessId process = member.process();
-            if ((isMixed || peers.contains(process)) && hasDiverged(member)) {
+            if ((round.isMixed() || peers.containsKey(process)) && hasDiverged(member, round)) {
                 if (synced.contains(process)) {
                     rivals.add(process.nodeId());
                 }
-                report(process, synced.contains(process) || !peers.contains(process) ? "" : keepRefusedChanges());
+                report(process, synced.contains(process) || !peers.containsKey(process) ? "" : keepRefusedChanges());
             }
         }
         if (!synced.contains(machine.self())) {
             // If the exchange is interrupted, the others are ahead for a good reason.
             peers.clear();
-        } else if (!isMixed) {
+        } else if (!round.isMixed()) {
             // Members with commit logs apply a change at different times, so one of them can be ahead from now on.
             machine.members().all().forEach(peers::remove);
         }
     }
 
-    private boolean hasDiverged(TreeIndexComparison.Member member) {
+    private boolean hasDiverged(TreeIndexComparison.Member member, CommitHelloRound round) {
         TreeIndex index = member.index();
         if (index.version() > version()) {
-            return peers.contains(member.process());
+            return peers.containsKey(member.process());
+        }
+        // Quorate's members also drop changes when they leave for other reasons, and report a difference themselves.
+        if (round.lacksHelloOf(member.process()) && index.version() < peers.getOrDefault(member.process(), 0L)) {
+            return true;
         }
         // A member that yields offers the version 0.
         return index.version() > 0
@@ -203,6 +215,8 @@ final class DivergenceDetector {
 
     /** Reports that this member has the leader's tree, either as its own or in place of it. */
     void adopted(boolean isReplaced) {
+        // Proxmox's pmxcfs may learn of its quorum late, and then drops the first changes after an exchange and leaves.
+        comparedAt = machine.elapsed();
         // A rival that has left during the exchange can still return and win.
         rivals.removeAll(machine.members().nodeIds());
         if (isReplaced) {

@@ -21,16 +21,6 @@ final class RenameExecutor {
         this.toGuest = GuestConfigPath.of(to);
     }
 
-    /** See {@link Tree#removesTargetInOldReleases}. */
-    static boolean removesTargetInOldReleases(InodeTable table, Operation.Rename rename) {
-        Entry source = table.find(rename.path());
-        Entry target = table.find(rename.to());
-        return source != null
-                && target != null
-                && !table.hasChildren(target)
-                && (source.inode() == target.inode() || table.hasChildren(source));
-    }
-
     Result apply() {
         Entry entry = state.find(from);
         if (entry == null) {

@@ -289,8 +289,12 @@ public final class Tree {
      * (spec 60 §2.4.2).
      */
     public boolean removesTargetInOldReleases(Operation operation) {
-        return operation instanceof Operation.Rename rename
-                && RenameExecutor.removesTargetInOldReleases(state.table(), rename);
+        InodeTable table = state.table();
+        return operation instanceof Operation.Rename(TreePath from, TreePath to)
+                && table.find(from) instanceof Entry source
+                && table.find(to) instanceof Entry target
+                && !table.hasChildren(target)
+                && (source.inode() == target.inode() || table.hasChildren(source));
     }
 
     /** Returns a copy that is stored nowhere, and shares the contents of this tree's files. */

@@ -86,6 +86,7 @@ class DivergenceTest {
         assertThat(cluster.runUntil(() -> count("wrong checksum") > 0, limit)).isTrue();
         assertAgreement();
         assertThat(process(odd).tree().find(TreePath.of("guest"))).isNotNull();
+        assertThat(count("have diverged")).isPositive();
     }
 
     @ParameterizedTest
@@ -164,8 +165,40 @@ class DivergenceTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void eachMemberThatLosesItsContentUnderSteadyWritesKeepsACopy(int seed) throws ScenarioSyntaxException {
+        Random random = new Random(seed);
+        start(List.of("rqq", "qrr", "qrqrr", "rqrqq", "rrqq", "qqr", "rq").get(seed % 7));
+        TreePath path = TreePath.of("odd");
+        change(1, new Operation.Create(path), new Operation.Create(TreePath.of("steady")));
+        List<Operation> kinds =
+                List.of(write("odd", "usual"), write("odd", "other"), new Operation.Delete(path), write("no/such", ""));
+        List<Operation> applied = nodes().mapToObj(_ -> kinds.get(random.nextInt(3) == 0 ? random.nextInt(4) : 0))
+                .toList();
+        quirk = (node, operation) -> operation.path().equals(path) ? applied.get(node - 1) : operation;
+        cluster.runFor(random.nextInt(10_000));
+
+        process(1).request(List.of(kinds.getFirst()), _ -> {});
+        for (int i = 0; i < 100; i++) {
+            cluster.runFor(random.nextInt(400));
+            process(1 + random.nextInt(layout.length())).request(List.of(write("steady", "round " + i)), _ -> {});
+        }
+
+        cluster.runFor(10_000);
+        assertAgreement();
+        assertThat(count("have diverged") > 0)
+                .isEqualTo(applied.stream().distinct().count() > 1);
+        Entry file = process(1).tree().find(path);
+        Operation winner = kinds.get(file == null ? 2 : file.size() == 0 ? 3 : file.content()[0] == 'u' ? 0 : 1);
+        nodes().filter(node ->
+                        layout.charAt(node - 1) == 'q' && !applied.get(node - 1).equals(winner))
+                .forEach(node -> assertThat(lines)
+                        .anyMatch(line -> line.startsWith(node + " this node has changes that the cluster lacks")));
+    }
+
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("seeds", 10));
+        return IntStream.range(0, 10);
     }
 
     /** A member of Proxmox logs one line for each comparison. */
