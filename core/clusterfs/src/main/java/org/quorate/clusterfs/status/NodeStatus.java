@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,9 @@ public final class NodeStatus {
     /** The length of a typical line of {@code .vmlist}, in bytes. */
     private static final int GUEST_LINE_BYTES = 72;
 
+    /** A client can send any number, so only the first ones are recorded. */
+    private static final int MOST_UNKNOWN_OPERATIONS = 16;
+
     private static final byte[] EVERYBODY = {};
 
     private record Value(byte[] value, int version) {}
@@ -55,7 +59,7 @@ public final class NodeStatus {
     private final Map<String, Sample> samples = new LinkedHashMap<>();
     private final Map<String, String> addresses = new LinkedHashMap<>();
     private final Set<Integer> online = new HashSet<>();
-    private final UnknownOperations unknownOperations = new UnknownOperations();
+    private final Set<Integer> unknownOperations = new TreeSet<>();
     private SampleListener sampleListener = SampleListener.NONE;
     private @Nullable ClusterInformation cluster;
     private int clusterVersion;
@@ -92,8 +96,13 @@ public final class NodeStatus {
         return node;
     }
 
-    public UnknownOperations unknownOperations() {
-        return unknownOperations;
+    /** Records an IPC operation that this release does not know, and returns whether it is new. It shows that a client is newer. */
+    public boolean addUnknownOperation(int operation) {
+        return unknownOperations.size() < MOST_UNKNOWN_OPERATIONS && unknownOperations.add(operation);
+    }
+
+    public List<Integer> unknownOperations() {
+        return List.copyOf(unknownOperations);
     }
 
     ClusterLog clusterLog() {

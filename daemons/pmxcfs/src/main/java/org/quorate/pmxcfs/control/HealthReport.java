@@ -2,7 +2,7 @@ package org.quorate.pmxcfs.control;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -45,9 +45,7 @@ final class HealthReport {
         view.status()
                 .value(view.status().node(), "corosync-conf")
                 .ifPresent(verdict -> lines.put("verdict", new String(verdict, UTF_8)));
-        lines.put(
-                "unknown-operations",
-                ids(view.status().unknownOperations().counts().keySet()));
+        lines.put("unknown-operations", ids(view.status().unknownOperations()));
         lines.put("hidden", hiddenEntries);
         return text(lines);
     }
@@ -81,7 +79,7 @@ final class HealthReport {
                 .collect(Collectors.joining());
     }
 
-    private static String ids(Collection<Integer> ids) {
+    private static String ids(List<Integer> ids) {
         return ids.stream().map(Integer::toUnsignedString).collect(Collectors.joining(" "));
     }
 }

@@ -84,7 +84,7 @@ final class Pve2RequestHandler {
     }
 
     private Pve2Response unknown(int id, int pid) {
-        if (service.askInline(view -> view.status().unknownOperations().add(id))) {
+        if (service.askInline(view -> view.status().addUnknownOperation(id))) {
             log.log(
                     Domain.IPCS,
                     Level.WARNING,

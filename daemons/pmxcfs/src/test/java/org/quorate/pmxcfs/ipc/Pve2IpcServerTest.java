@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -173,22 +172,22 @@ class Pve2IpcServerTest {
                         PosixException.class, e -> assertThat(e.errno()).isEqualTo(Errno.ENOENT));
     }
 
-    private Map<Integer, Long> unknownOperations() {
-        return node.service().ask(view -> view.status().unknownOperations().counts());
+    private List<Integer> unknownOperations() {
+        return node.service().ask(view -> view.status().unknownOperations());
     }
 
     @Test
-    void anUnknownOperationIsCountedAndLoggedOnce() throws PosixException {
+    void anUnknownOperationIsRecordedAndLoggedOnce() throws PosixException {
         IpcClient client = connect(MIB);
         assertThat(call(client, 14, "")).isEqualTo("0e000000000000001800000000000000d4ffffff00000000");
         assertThat(call(client, FLAG | 14, "")).startsWith("0e000000000000002800000000000000d4ffffff");
-        assertThat(unknownOperations()).isEqualTo(Map.of(14, 2L));
+        assertThat(unknownOperations()).containsExactly(14);
         assertThat(lines).singleElement().asString().startsWith("refused the unknown IPC operation 14 of process ");
 
         for (int operation = 100; operation >= 14; operation--) {
             assertThat(call(client, operation, "")).endsWith("d4ffffff00000000");
         }
-        assertThat(unknownOperations()).hasSize(16).containsEntry(14, 3L);
+        assertThat(unknownOperations()).hasSize(16).contains(14);
         assertThat(lines).hasSize(16);
     }
 }
