@@ -119,7 +119,7 @@ final class TimedOutProbes {
             case NodeFacts.PINGS -> with(facts, "echoes", List.of());
             case NodeFacts.DISKS -> with(facts, "disks", List.of());
             case NodeFacts.ACKNOWLEDGEMENTS -> with(facts, "acknowledged", List.of());
-            case NodeFacts.PVE_CLUSTER -> with(with(facts, "pveCluster", ""), "packages", Map.of());
+            case NodeFacts.PVE_CLUSTER -> with(with(facts, "pveCluster", ""), "newerPackages", List.of());
             default -> throw new AssertionError("add a case that removes " + probe);
         };
     }

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.quorate.host.ProxmoxVersion;
 
 /**
  * The state of one node, as that node sees it. It contains no secrets.
@@ -26,7 +25,7 @@ import org.quorate.host.ProxmoxVersion;
  * @param events the logged events, oldest first
  * @param log the last lines of corosync's log, oldest first
  * @param pveCluster the version of Proxmox's package pve-cluster; empty if it is not installed
- * @param packages the versions of the installed packages that Quorate follows, by name; empty from an older release
+ * @param newerPackages the packages of Proxmox VE that are newer than the node's release of Quorate
  * @param ha {@code null} on a node without HA services and HA events, and from a release without the HA manager
  * @param network {@code null} for a local cluster, and from an older release; the same holds for {@code services} and
  *     {@code identity}
@@ -55,7 +54,7 @@ public record NodeFacts(
         List<LoggedEvent> events,
         List<CollectedLogLine> log,
         String pveCluster,
-        Map<String, String> packages,
+        List<NewerPackage> newerPackages,
         @Nullable HaFacts ha,
         @Nullable NetworkFacts network,
         @Nullable ServiceFacts services,
@@ -173,7 +172,7 @@ public record NodeFacts(
                 events,
                 log,
                 pveCluster,
-                packages,
+                newerPackages,
                 ha,
                 network,
                 services,
@@ -192,11 +191,6 @@ public record NodeFacts(
     /** Returns the settings in corosync.conf; they are empty if there is no such file. */
     public CorosyncSettings written() {
         return conf != null ? conf.settings() : CorosyncSettings.NONE;
-    }
-
-    /** Returns the installed version of a package, or an empty string. Every release reports that of pve-cluster. */
-    public String versionOf(String name) {
-        return name.equals(ProxmoxVersion.PVE_CLUSTER) ? pveCluster : packages.getOrDefault(name, "");
     }
 
     public Optional<ProcessFacts> program(String name) {

@@ -3,7 +3,6 @@ package org.quorate.diagnosis.fact;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.quorate.host.ProxmoxVersion;
 
 /** Builds {@link NodeFacts}, which documents the components. One that is not set is empty, 0 or {@code null}. */
 public final class NodeFactsBuilder {
@@ -24,7 +23,8 @@ public final class NodeFactsBuilder {
     private @Nullable QdeviceFacts device;
     private List<LoggedEvent> events = List.of();
     private List<CollectedLogLine> log = List.of();
-    private Map<String, String> packages = Map.of();
+    private String pveCluster = "";
+    private List<NewerPackage> newerPackages = List.of();
     private @Nullable HaFacts ha;
     private @Nullable NetworkFacts network;
     private @Nullable ServiceFacts services;
@@ -114,8 +114,9 @@ public final class NodeFactsBuilder {
         return this;
     }
 
-    public NodeFactsBuilder packages(Map<String, String> packages) {
-        this.packages = packages;
+    public NodeFactsBuilder packages(String pveCluster, List<NewerPackage> newerPackages) {
+        this.newerPackages = newerPackages;
+        this.pveCluster = pveCluster;
         return this;
     }
 
@@ -178,8 +179,8 @@ public final class NodeFactsBuilder {
                 device,
                 events,
                 log,
-                packages.getOrDefault(ProxmoxVersion.PVE_CLUSTER, ""),
-                packages,
+                pveCluster,
+                newerPackages,
                 ha,
                 network,
                 services,

@@ -394,6 +394,7 @@ final class StagedProbeRunner {
         long nowMs = System.currentTimeMillis();
         List<LoggedEvent> events = collectEvents(second, log);
         ServiceFacts services = second.services().or(Optional.empty(), whole).orElse(null);
+        Map<String, String> packages = first.packages().or(Map.of(), whole);
         return NodeFacts.builder(nodePaths.nodeName(), nowMs)
                 .nodeId(third.ring().map(RingProbe.Reading::localId).orElse(setup.listedId()))
                 .version(ProductVersion.current())
@@ -418,7 +419,7 @@ final class StagedProbeRunner {
                 .device(second.device().or(Optional.empty(), whole).orElse(null))
                 .events(events)
                 .log(lastOf(log, LOG_LINES).stream().map(CodedLogLine::line).toList())
-                .packages(first.packages().or(Map.of(), whole))
+                .packages(packages.getOrDefault(ProxmoxVersion.PVE_CLUSTER, ""), NewerPackageProbe.among(packages))
                 .ha(collectHa(
                         second,
                         InterruptedActions.join(second.haEvents().or(List.of(), whole), events, services, nowMs),

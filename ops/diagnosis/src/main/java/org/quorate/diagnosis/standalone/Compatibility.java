@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.NewerPackage;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.PlatformFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.transport.StandaloneCollector;
-import org.quorate.host.FollowedPackage;
 
 /**
  * Says whether Quorate's packages and daemon would accept a cluster. The architecture needs no rule, because only a
@@ -81,15 +81,12 @@ final class Compatibility {
                     id,
                     "libcorosync-common4 is Proxmox's build, but pve-cluster is not installed. Install Debian's build");
         }
-        for (FollowedPackage followed : FollowedPackage.ALL) {
-            String installed = facts.versionOf(followed.name());
-            if (followed.isOlderThan(installed)) {
-                add(
-                        unknown,
-                        id,
-                        followed.name() + ' ' + installed + " is newer than " + followed.version()
-                                + ", which this release of Quorate follows");
-            }
+        for (NewerPackage newer : facts.newerPackages()) {
+            add(
+                    unknown,
+                    id,
+                    newer.name() + ' ' + newer.version() + " is newer than " + newer.followed()
+                            + ", which this release of Quorate follows");
         }
     }
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.fact.PlatformFacts;
+import org.quorate.diagnosis.probe.NewerPackageProbe;
 import org.quorate.diagnosis.transport.StandaloneCollector;
 
 class CompatibilityTest {
@@ -33,7 +34,9 @@ class CompatibilityTest {
     })
     void theSystemOfEveryNodeCounts(String system, String pveCluster, String library, String accepted) {
         Compatibility compatibility = of(
-                new FakeClusterFacts(2).set(2, "/pve_cluster", pveCluster),
+                new FakeClusterFacts(2)
+                        .set(2, "/pve_cluster", pveCluster)
+                        .set(2, "/newer_packages", NewerPackageProbe.among(Map.of("pve-cluster", pveCluster))),
                 new PlatformFacts(false, system, true, true, library, List.of(), List.of()));
         assertThat(compatibility.json().path("accepted").asText()).isEqualTo(accepted);
     }
@@ -41,7 +44,10 @@ class CompatibilityTest {
     @Test
     void eachNewerPackageIsNamed() {
         FakeClusterFacts cluster = new FakeClusterFacts(2)
-                .set(2, "/packages", Map.of("pve-ha-manager", "5.2.9", "corosync", "3.2.1-pve1"));
+                .set(
+                        2,
+                        "/newer_packages",
+                        NewerPackageProbe.among(Map.of("pve-ha-manager", "5.2.9", "corosync", "3.2.1-pve1")));
         assertThat(of(cluster, DEBIAN).text())
                 .startsWith("It is unknown")
                 .contains("pve-ha-manager 5.2.9 is newer than 5.2.8", "corosync 3.2.1-pve1 is newer than 3.2.0-pve1");

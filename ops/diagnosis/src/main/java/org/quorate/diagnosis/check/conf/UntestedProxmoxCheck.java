@@ -1,9 +1,10 @@
 package org.quorate.diagnosis.check.conf;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import org.quorate.diagnosis.fact.NewerPackage;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
@@ -12,7 +13,6 @@ import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
-import org.quorate.host.FollowedPackage;
 
 /** Reports each version of Proxmox's packages that is newer than the one that Quorate follows. */
 public final class UntestedProxmoxCheck extends HealthCheck {
@@ -26,30 +26,26 @@ public final class UntestedProxmoxCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        for (FollowedPackage followed : FollowedPackage.ALL) {
-            Map<String, List<String>> nodesByVersion = new TreeMap<>();
-            for (RespondingNode node : exam.nodes()) {
-                String installed = node.facts().versionOf(followed.name());
-                // The standalone doctor also examines nodes without Quorate.
-                boolean hasQuorate = node.facts().unit(SystemdUnitFacts.API).isPresent()
-                        || node.facts().programs().stream().anyMatch(ProcessFacts::isQuorate);
-                if (hasQuorate && followed.isOlderThan(installed)) {
-                    nodesByVersion
-                            .computeIfAbsent(installed, _ -> new ArrayList<>())
-                            .add(node.name());
-                }
+        Map<NewerPackage, List<String>> nodesByPackage = new LinkedHashMap<>();
+        for (RespondingNode node : exam.nodes()) {
+            // The standalone doctor also examines nodes without Quorate.
+            if (node.facts().unit(SystemdUnitFacts.API).isPresent()
+                    || node.facts().programs().stream().anyMatch(ProcessFacts::isQuorate)) {
+                node.facts()
+                        .newerPackages()
+                        .forEach(newer -> nodesByPackage
+                                .computeIfAbsent(newer, _ -> new ArrayList<>())
+                                .add(node.name()));
             }
-            // Only the advice names the nodes, so that an acknowledgement lasts while an upgrade reaches the other
-            // nodes.
-            nodesByVersion.forEach((version, nodes) -> exam.report(
-                            Severity.WARNING,
-                            0,
-                            followed.name() + ' ' + version + " is newer than this release of Quorate")
-                    .because("this release follows " + followed.name() + " up to " + followed.version())
-                    .suggestFix("It is installed on " + TextFormatting.all(nodes)
-                            + ". Upgrade Quorate if a newer release exists. Until then, watch " + followed.watch()
-                            + ". If all works, accept this version with 'quorate doctor --acknowledge " + code()
-                            + "'."));
         }
+        // Only the advice names the nodes, so that an acknowledgement lasts while an upgrade reaches the other nodes.
+        nodesByPackage.forEach((newer, nodes) -> exam.report(
+                        Severity.WARNING,
+                        0,
+                        newer.name() + ' ' + newer.version() + " is newer than this release of Quorate")
+                .because("this release follows " + newer.name() + " up to " + newer.followed())
+                .suggestFix("It is installed on " + TextFormatting.all(nodes)
+                        + ". Upgrade Quorate if a newer release exists. Until then, watch " + newer.watch()
+                        + ". If all works, accept this version with 'quorate doctor --acknowledge " + code() + "'."));
     }
 }

@@ -11,6 +11,7 @@ import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.finding.Acknowledgements;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.probe.NewerPackageProbe;
 
 class UntestedProxmoxCheckTest {
     private final FakeClusterFacts cluster = new FakeClusterFacts(3);
@@ -19,8 +20,9 @@ class UntestedProxmoxCheckTest {
         cluster.set(node, "/pve_cluster", pveCluster)
                 .set(
                         node,
-                        "/packages",
-                        Map.of("pve-cluster", pveCluster, "pve-ha-manager", haManager, "corosync", corosync));
+                        "/newer_packages",
+                        NewerPackageProbe.among(
+                                Map.of("pve-cluster", pveCluster, "pve-ha-manager", haManager, "corosync", corosync)));
     }
 
     private List<String> headlines() {
@@ -58,9 +60,9 @@ class UntestedProxmoxCheckTest {
     }
 
     @Test
-    void anOlderReleaseReportsOnlyPveCluster() {
-        cluster.set(2, "/pve_cluster", "9.1.18").set(2, "/packages", null);
-        assertThat(headlines()).singleElement().asString().startsWith("pve-cluster 9.1.18 ");
+    void factsWithoutTheMemberHaveNoFinding() {
+        cluster.set(2, "/pve_cluster", "9.1.17").set(2, "/newer_packages", null);
+        assertThat(headlines()).isEmpty();
     }
 
     @Test
