@@ -11,7 +11,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
@@ -70,9 +69,6 @@ final class PmxcfsServices implements AutoCloseable {
 
     /** An exchange uses the disk only if it would otherwise need clearly more memory than a full tree. */
     private static final long SPOOL_ABOVE_BYTES = Usage.BYTES + (8 << 20);
-
-    /** Most processes never generate a cluster ID, and need not load the generator. */
-    private static final LongSupplier RANDOM = () -> new SecureRandom().nextLong();
 
     private final PmxcfsLogger log;
     private final PmxcfsStorage storage;
@@ -248,9 +244,14 @@ final class PmxcfsServices implements AutoCloseable {
         return new Stamp(0, clockReading.clock(), clockReading.elapsed());
     }
 
+    /** Most processes never generate a cluster ID, and need not load the generator. */
+    private static long random() {
+        return new SecureRandom().nextLong();
+    }
+
     /** Gives a standalone node its ID. The file system works without one, and the next start tries again. */
     private static void generateClusterId(Tree tree, PmxcfsLogger log) {
-        ClusterId id = ClusterId.random(RANDOM);
+        ClusterId id = ClusterId.random(PmxcfsServices::random);
         if (id.writeTo(tree, stamp())) {
             log.log(Domain.MAIN, Level.NOTICE, "generated cluster ID " + id.text());
         } else {
@@ -332,7 +333,7 @@ final class PmxcfsServices implements AutoCloseable {
                 new StoreTickingTreeWriter(writing, upkeep, WallClock.SYSTEM),
                 WallClock.SYSTEM,
                 failure::set);
-        writing.generateClusterIdBy(RANDOM);
+        writing.generateClusterIdBy(PmxcfsServices::random);
         writing.witnessedBy(new QdeviceWitnessLink(
                 StandardPaths.QDEVICE_SOCKET,
                 thread::takeTurnOrWait,

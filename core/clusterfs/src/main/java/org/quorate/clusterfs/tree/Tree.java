@@ -289,10 +289,14 @@ public final class Tree {
      * (spec 60 §2.4.2).
      */
     public boolean removesTargetInOldReleases(Operation operation) {
+        if (!(operation instanceof Operation.Rename rename)) {
+            return false;
+        }
         InodeTable table = state.table();
-        return operation instanceof Operation.Rename(TreePath from, TreePath to)
-                && table.find(from) instanceof Entry source
-                && table.find(to) instanceof Entry target
+        Entry source = table.find(rename.path());
+        Entry target = table.find(rename.to());
+        return source != null
+                && target != null
                 && !table.hasChildren(target)
                 && (source.inode() == target.inode() || table.hasChildren(source));
     }

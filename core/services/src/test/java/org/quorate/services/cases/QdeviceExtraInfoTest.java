@@ -38,7 +38,9 @@ class QdeviceExtraInfoTest {
     private List<String> deliver(ByteBuffer message) {
         VotequorumInfo before = cluster.node(1).services().votequorum().getInfo(2);
         int lines = cluster.node(1).logLines().size();
-        assertThat(cluster.node(2).send(TotemGroup.SERVICES, message.array())).isTrue();
+        byte[] bytes = new byte[message.capacity()];
+        message.get(0, bytes);
+        assertThat(cluster.node(2).send(TotemGroup.SERVICES, bytes)).isTrue();
         cluster.settle();
         assertThat(cluster.node(1).services().votequorum().getInfo(2))
                 .isNotNull()

@@ -34,8 +34,13 @@ class UnknownContentTest {
 
     private static final Map<String, String> SHARED = Map.of(
             "datacenter.cfg",
-            "\nnext-id: enforce=1,lower=500,unique=1\ntoken-policy: max-lifetime=3600,require-privilege-separation=1\n"
-                    + "future: a=1\nmigration: secure,future=1\n",
+            """
+
+            next-id: enforce=1,lower=500,unique=1
+            token-policy: max-lifetime=3600,require-privilege-separation=1
+            future: a=1
+            migration: secure,future=1
+            """,
             "storage.cfg",
             "future: x\n\tnodes b\n\tfuture 1\n",
             "replication.cfg",
