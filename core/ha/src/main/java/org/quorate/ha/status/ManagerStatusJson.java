@@ -132,7 +132,7 @@ public final class ManagerStatusJson {
                 json.path("replaceable").asInt() != 0);
     }
 
-    /** The master finds a node's state anew in each round. If the file were refused instead, no LRM would get any order. */
+    /** The master determines a node's state again in each round. If the file were refused instead, no LRM would get any order. */
     private static void parseNode(ManagerStatus status, String node, JsonNode word) {
         Optional<NodeState> state = Json.keyword(NodeState.class, word);
         status.nodes.put(node, state.orElse(NodeState.UNKNOWN));

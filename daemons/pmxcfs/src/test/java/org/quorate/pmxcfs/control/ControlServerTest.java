@@ -84,9 +84,12 @@ class ControlServerTest {
     void theHealthReportFollowsTheTree() throws Exception {
         client.makeDirectory("nodes");
         TreeReport state = client.state();
+        boolean isNew = thread.ask(view -> view.status().addUnknownOperation(14));
+        assertThat(isNew).isTrue();
         String report = thread.ask(view -> HealthReport.of(view, "a\nb"));
         assertThat(report)
-                .isEqualTo("checksum " + state.checksum() + "\nhidden a b\nversion " + state.version() + "\n");
+                .isEqualTo("checksum " + state.checksum() + "\nhidden a b\nunknown-operations 14\nversion "
+                        + state.version() + "\n");
     }
 
     @Test
