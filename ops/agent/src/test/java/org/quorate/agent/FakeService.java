@@ -55,7 +55,7 @@ final class FakeService implements HostClock, RootAccount {
     /** The number of collections of facts that would have run the HA preflight. */
     final AtomicInteger preflights = new AtomicInteger();
 
-    final Map<String, String> versionInfo = new HashMap<>();
+    final Map<String, String> proxmoxVersions = new HashMap<>();
     final ManagedHost host;
     final Router router;
 
@@ -156,7 +156,7 @@ final class FakeService implements HostClock, RootAccount {
             case "notice", "sync", "syncWhileResponsive" -> null;
             case "awaitedNodes" -> List.of();
             case "resolve" -> List.of(IpAddress.of("192.0.2.7"));
-            case "versionInfo" -> versionInfo.getOrDefault(String.valueOf(arguments[0]), "");
+            case "proxmoxVersion" -> proxmoxVersions.getOrDefault(String.valueOf(arguments[0]), "");
             case "freshness" -> new PmxcfsControl.Freshness(staleReason, Map.of());
             default -> throw new AssertionError("a request has called " + method);
         };

@@ -145,8 +145,7 @@ class InventoryRoutesTest {
                 "/etc/pve/corosync.conf",
                 "nodelist {\n" + node.formatted(1) + node.formatted(2) + node.formatted(3) + "}\n");
         assertThat(get("/cluster/config/join")).doesNotContain("pve-version");
-        service.versionInfo.putAll(
-                Map.of("n1", "{\"version\":\"9.2.31\"}", "n2", "{\"version\":\"9.2.4\"}", "n3", "{"));
+        service.proxmoxVersions.putAll(Map.of("n1", "9.2.31", "n2", "9.2.4"));
         assertThat(get("/cluster/config/join")).contains("'pve-version':'9.2.31'");
     }
 

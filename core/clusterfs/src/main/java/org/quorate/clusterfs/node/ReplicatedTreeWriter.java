@@ -39,6 +39,7 @@ import org.quorate.clusterfs.replication.WriteQuorum;
 import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.clusterfs.status.NodeStatus;
 import org.quorate.clusterfs.status.StatusReplication;
+import org.quorate.clusterfs.tree.ClusterId;
 import org.quorate.clusterfs.tree.ConflictArchive;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Operation;
@@ -552,7 +553,10 @@ public final class ReplicatedTreeWriter implements Writing {
         if (groupReplicator != null) {
             event(group, () -> {
                 groupReplicator.deliver(batch, clock.get());
-                checkClusterId();
+                // A new cluster gets its ID as soon as its exchange ends. An invalid ID waits for the next tick.
+                if (tree.find(ClusterId.PATH) == null) {
+                    checkClusterId();
+                }
             });
         }
     }

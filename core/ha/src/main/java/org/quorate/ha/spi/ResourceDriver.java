@@ -82,13 +82,11 @@ public interface ResourceDriver {
     /**
      * Moves a guest with its configuration file, and stops it first unless the move is live. Units are moved by {@link #stop} instead.
      *
+     * @param options further parameters for Proxmox's migration. A master of Proxmox VE may give some that Quorate does not know.
      * @return whether the configuration file has left this node
      */
-    boolean move(String sid, String target, boolean live);
-
-    /** Moves a guest with further parameters for Proxmox's migration. A master of Proxmox VE may give some that Quorate does not know. */
     default boolean move(String sid, String target, boolean live, Map<String, String> options) {
-        return move(sid, target, live);
+        throw new HaException(sid + " has no configuration file to move; it is stopped here and started on " + target);
     }
 
     /** Returns why Proxmox would refuse to move the guest. This precedes each {@link #move}, which may stop the guest for nothing. */

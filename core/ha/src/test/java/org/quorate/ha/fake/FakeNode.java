@@ -552,11 +552,6 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     @Override
     public boolean move(String sid, String target, boolean live, Map<String, String> options) {
         moveOptions.put(sid, options);
-        return move(sid, target, live);
-    }
-
-    @Override
-    public boolean move(String sid, String target, boolean live) {
         moves++;
         if (unstoppable.contains(sid) && !live) {
             throw new HaException("it is locked (backup)");

@@ -89,11 +89,6 @@ record ReplayGuests(Hardware hardware, Hardware.Machine machine, HaLog log) impl
     }
 
     @Override
-    public boolean move(String sid, String target, boolean live) {
-        return move(sid, target, live, Map.of());
-    }
-
-    @Override
     public boolean move(String sid, String target, boolean live, Map<String, String> options) {
         if (isFaulty(sid)) {
             if (failsHere(sid) && hardware.faultyMoves.merge(sid, 1, Integer::sum) <= digit(sid, FAILING_MOVES)) {

@@ -1,6 +1,7 @@
 package org.quorate.simulation.ha;
 
 import java.util.Collection;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
@@ -82,7 +83,7 @@ final class ModelDriver implements ResourceDriver {
     }
 
     @Override
-    public boolean move(String sid, String target, boolean live) {
+    public boolean move(String sid, String target, boolean live, Map<String, String> options) {
         workers.enterAction();
         ModelService guest = all.service(sid);
         HaMachine to = all.machine(target);

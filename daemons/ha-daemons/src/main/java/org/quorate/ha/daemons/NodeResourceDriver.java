@@ -110,11 +110,6 @@ record NodeResourceDriver(ResourceDriver units, ResourceDriver addresses, Resour
     }
 
     @Override
-    public boolean move(String sid, String target, boolean live) {
-        return driverOf(sid).move(sid, target, live);
-    }
-
-    @Override
     public boolean move(String sid, String target, boolean live, Map<String, String> options) {
         return driverOf(sid).move(sid, target, live, options);
     }

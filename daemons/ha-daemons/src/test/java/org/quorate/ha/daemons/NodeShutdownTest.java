@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -242,7 +243,7 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
     }
 
     @Override
-    public boolean move(String sid, String target, boolean live) {
+    public boolean move(String sid, String target, boolean live, Map<String, String> options) {
         note("move " + sid);
         return false;
     }

@@ -91,11 +91,6 @@ final class SampleDriver implements ResourceDriver {
     }
 
     @Override
-    public boolean move(String sid, String target, boolean live) {
-        throw new HaException("a local cluster has no guests, so " + sid + " cannot be moved");
-    }
-
-    @Override
     public void block(Set<String> unitSids) {
         // Nothing but this driver starts a sample.
     }

@@ -261,8 +261,8 @@ public final class HaFixture {
             }
 
             @Override
-            public String versionInfo(String node) {
-                return proxmoxVersions.containsKey(node) ? "{\"version\":\"" + proxmoxVersions.get(node) + "\"}" : "";
+            public String proxmoxVersion(String node) {
+                return proxmoxVersions.getOrDefault(node, "");
             }
 
             @Override

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -32,8 +31,6 @@ import org.quorate.management.spi.FileAccess;
 
 /** Builds the answers to the read-only requests (spec 70 §5, §5.1). */
 final class ClusterQueries {
-    private static final Path CLUSTER_ID = EtcPve.ROOT.resolve("cluster-id");
-
     private final ManagedHost managedHost;
     private final FileAccess files;
     private final EtcPve etcPve;
@@ -108,10 +105,7 @@ final class ClusterQueries {
                                     files.exists(new ClusterCertificates(managedHost).served(name))
                                             ? new ClusterCertificates(managedHost).fingerprint(name)
                                             : null));
-            String version = ApiJson.parse(
-                            managedHost.pmxcfs().versionInfo(name).getBytes(UTF_8))
-                    .path("version")
-                    .asText();
+            String version = managedHost.pmxcfs().proxmoxVersion(name);
             newest = PveManagerVersion.isBelow(newest, version) ? version : newest;
         }
         return newest.isEmpty() ? json : json.put("pve-version", newest);
@@ -142,8 +136,8 @@ final class ClusterQueries {
                     .put("online", 1)
                     .put("ip", managedHost.address().toString()));
         }
-        if (files.isFile(CLUSTER_ID) && status.get(0) instanceof ObjectNode first) {
-            ClusterId.parse(files.bytes(CLUSTER_ID)).ifPresent(id -> first.put("cluster-id", id.text()));
+        if (files.isFile(EtcPve.CLUSTER_ID) && status.get(0) instanceof ObjectNode first) {
+            ClusterId.parse(files.bytes(EtcPve.CLUSTER_ID)).ifPresent(id -> first.put("cluster-id", id.text()));
         }
         return status;
     }

@@ -165,7 +165,7 @@ public final class ClusterLeave {
                 QdeviceCertificateSync.SHARED,
                 EtcPve.ALERT_TARGETS,
                 // pmxcfs generates another one when it starts standalone.
-                EtcPve.ROOT.resolve("cluster-id"),
+                EtcPve.CLUSTER_ID,
                 EtcPve.PRIVATE.resolve("lock"),
                 EtcPve.PRIVATE.resolve("removed-nodes"),
                 EtcPve.ROOT.resolve("ha"),

@@ -1,6 +1,5 @@
 package org.quorate.management.ha;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -116,10 +115,7 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         if (lrm.guard() != null) {
             return lrm.knowsMigrationOptions();
         }
-        String version = ApiJson.parse(host.pmxcfs().versionInfo(node).getBytes(UTF_8))
-                .path("version")
-                .asText();
-        return !PveManagerVersion.isBelow(version, FIRST_WITH_OPTIONS);
+        return !PveManagerVersion.isBelow(host.pmxcfs().proxmoxVersion(node), FIRST_WITH_OPTIONS);
     }
 
     /** The master ignores a move to the present node, so a script that repeats its command gets no error. */

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import org.quorate.base.RandomSource;
 import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.clusterfs.tree.ClusterId;
 import org.quorate.ha.store.Members;
 import org.quorate.ha.store.PveMount;
 import org.quorate.host.StandardPaths;
@@ -22,6 +23,7 @@ public final class EtcPve {
     public static final Path NODES = ROOT.resolve("nodes");
     public static final Path MEMBERS = ROOT.resolve(Members.FILE);
     public static final Path COROSYNC_CONF = ROOT.resolve("corosync.conf");
+    public static final Path CLUSTER_ID = ROOT.resolve(ClusterId.PATH.toString());
     public static final String NOT_MOUNTED = "pve configuration filesystem (pmxcfs) not mounted";
     /**
      * The infix of temporary file names. Proxmox's temporary files also end in {@code .tmp.PID}, so these names

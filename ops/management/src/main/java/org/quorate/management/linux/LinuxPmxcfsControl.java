@@ -25,6 +25,7 @@ import org.quorate.host.FsControlFrame;
 import org.quorate.host.StandardPaths;
 import org.quorate.ipc.pve2.Pve2Client;
 import org.quorate.management.OperationException;
+import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.PmxcfsControl;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
@@ -103,13 +104,17 @@ public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
     }
 
     @Override
-    public String versionInfo(String node) {
+    public String proxmoxVersion(String node) {
         try {
-            return Pve2Client.LOCAL.status(node, "kv/version-info");
+            return versionIn(Pve2Client.LOCAL.status(node, "kv/version-info"));
         } catch (PosixException noAnswer) {
             // The version only produces a hint, and must not keep a node from joining.
             return "";
         }
+    }
+
+    static String versionIn(String announcement) {
+        return ApiJson.parse(announcement.getBytes(UTF_8)).path("version").asText();
     }
 
     @Override

@@ -53,8 +53,8 @@ public interface PmxcfsControl {
         sync(timeoutSeconds);
     }
 
-    /** Returns the JSON that Proxmox VE on a node announces as {@code version-info}, or an empty string (spec 70 §3.5). */
-    default String versionInfo(String node) {
+    /** Returns the version of pve-manager that a node announces in {@code version-info}, or an empty string (spec 70 §3.5). */
+    default String proxmoxVersion(String node) {
         return "";
     }
 

@@ -21,6 +21,13 @@ import org.quorate.host.FsControlFrame;
 
 class LinuxPmxcfsControlTest {
     @Test
+    void aMissingOrDamagedAnnouncementHasNoVersion() {
+        assertThat(LinuxPmxcfsControl.versionIn("{\"version\":\"9.2.31\"}")).isEqualTo("9.2.31");
+        assertThat(LinuxPmxcfsControl.versionIn("{")).isEmpty();
+        assertThat(LinuxPmxcfsControl.versionIn("")).isEmpty();
+    }
+
+    @Test
     void aSyncFailsIfPmxcfsHangsOrHasEnded(@TempDir Path directory) throws IOException {
         LinuxPmxcfsControl control = new LinuxPmxcfsControl(directory.resolve("socket"));
         try (ServerSocketChannel hanging = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {

@@ -158,11 +158,6 @@ public final class AddressDriver implements ResourceDriver {
         }
     }
 
-    @Override
-    public boolean move(String sid, String target, boolean live) {
-        throw new HaException(sid + " has no configuration file to move; it is stopped here and started on " + target);
-    }
-
     /** Does nothing, because nothing but the manager adds a floating address. */
     @Override
     public void block(Set<String> unitSids) {}

@@ -259,11 +259,6 @@ public final class GuestDriver implements ResourceDriver {
     }
 
     @Override
-    public boolean move(String sid, String target, boolean live) {
-        return move(sid, target, live, Map.of());
-    }
-
-    @Override
     public boolean move(String sid, String target, boolean live, Map<String, String> options) {
         boolean isOnline = live && isVm(sid);
         List<String> details = new ArrayList<>(List.of(target, isOnline ? "1" : "0"));

@@ -198,11 +198,6 @@ public final class OcfDriver implements ResourceDriver {
         }
     }
 
-    @Override
-    public boolean move(String sid, String target, boolean live) {
-        throw new HaException(sid + " has no configuration file to move; it is stopped here and started on " + target);
-    }
-
     /** Does nothing, because the template unit always needs a permit. */
     @Override
     public void block(Set<String> unitSids) {}

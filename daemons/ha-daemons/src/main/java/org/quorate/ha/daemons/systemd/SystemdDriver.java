@@ -120,11 +120,6 @@ public final class SystemdDriver implements ResourceDriver {
     }
 
     @Override
-    public boolean move(String sid, String target, boolean live) {
-        throw new HaException(sid + " has no configuration file to move; it is stopped here and started on " + target);
-    }
-
-    @Override
     public void block(Set<String> unitSids) {
         List<String> inStartOrder = unitSids.stream()
                 .sorted(Comparator.comparingInt(resources.order()::depth).thenComparing(Comparator.naturalOrder()))

@@ -186,10 +186,10 @@ class GuestDriverTest {
     void onlyAVmMovesLiveAndItsFileTellsWhetherItHasMoved() throws IOException {
         configure(CT, "tags: unclean\n");
         driver.start(CT);
-        assertThat(driver.move(CT, "b", true)).isTrue();
+        assertThat(driver.move(CT, "b", true, Map.of())).isTrue();
         assertThat(lines).anyMatch(line -> line.startsWith(CT + " has moved, but with an error - removing local copy"));
         driver.start(VM);
-        assertFails(() -> driver.move(VM, "b", true), "online migrate failure");
+        assertFails(() -> driver.move(VM, "b", true, Map.of()), "online migrate failure");
         assertThat(calls())
                 .filteredOn(call -> !call.contains("vm_start"))
                 .containsExactly(
@@ -277,26 +277,29 @@ class GuestDriverTest {
     @Test
     void aRefusedMigrationGivesTheCauseFromTheLogOfItsTask() throws IOException {
         configure(CT, "mp0: /mnt/nas/media,mp=/media\n");
-        assertFails(() -> driver.move(CT, "b", false), "cannot migrate local bind mount point 'mp0' (task UPID:a:");
+        assertFails(
+                () -> driver.move(CT, "b", false, Map.of()),
+                "cannot migrate local bind mount point 'mp0' (task UPID:a:");
         configure(CT, "mp0: /mnt/nas/media,mp=/media,shared=1\n");
-        assertThat(driver.move(CT, "b", false)).isTrue();
+        assertThat(driver.move(CT, "b", false, Map.of())).isTrue();
 
         qemu("", "ide2: local:iso/tools.iso,media=cdrom\n");
-        assertFails(() -> driver.move(VM, "b", true), "'local:iso/tools.iso': local cdrom image (task UPID:a:");
+        assertFails(
+                () -> driver.move(VM, "b", true, Map.of()), "'local:iso/tools.iso': local cdrom image (task UPID:a:");
         assertThat(runs(VM)).isTrue();
     }
 
     @Test
     void aFailedMigrationLeavesNoLock() throws IOException {
         long pid = qemu("", "tags: cut-while-preparing\n");
-        assertFails(() -> driver.move(VM, "b", true), "cannot migrate");
+        assertFails(() -> driver.move(VM, "b", true, Map.of()), "cannot migrate");
         assertThat(file(VM, "a")).content().contains("lock: migrate");
         assertThat(driver.inspectLock(VM)).isEmpty();
         assertThat(file(VM, "a")).hasContent("tags: cut-while-preparing\n");
         assertThat(pid()).isEqualTo(pid);
 
         configure(CT, "tags: cut-while-preparing\n");
-        assertFails(() -> driver.move(CT, "b", false), "no quorum");
+        assertFails(() -> driver.move(CT, "b", false, Map.of()), "no quorum");
         assertThat(driver.inspectLock(CT)).isEmpty();
         assertThat(file(CT, "a")).content().doesNotContain("lock");
     }
@@ -318,13 +321,13 @@ class GuestDriverTest {
     @Test
     void theLockOfAnEarlierMigrationDoesNotRefuseTheNext() throws IOException {
         qemu("", "lock: migrate\n");
-        assertFails(() -> driver.move(VM, "b", true), "online migrate failure");
+        assertFails(() -> driver.move(VM, "b", true, Map.of()), "online migrate failure");
     }
 
     @Test
     void aVmThatLeavesRightAfterItsArrivalLosesTheLockOfThatAttemptAtOnce() throws IOException {
         qemu("-incoming defer -status paused", "tags: cut-while-preparing\n");
-        assertFails(() -> driver.move(VM, "b", true), "no quorum");
+        assertFails(() -> driver.move(VM, "b", true, Map.of()), "no quorum");
         driver.inspectLock(VM);
         assertThat(file(VM, "a")).content().doesNotContain("lock");
         assertThat(status()).isEqualTo("paused");
@@ -333,7 +336,7 @@ class GuestDriverTest {
     @Test
     void aSourceThatHasStoppedExecutingKeepsItsLockUntilItIsReplaced() throws IOException {
         long leftover = qemu("", "tags: cut-before-copy\n");
-        assertFails(() -> driver.move(VM, "b", true), "Permission denied");
+        assertFails(() -> driver.move(VM, "b", true, Map.of()), "Permission denied");
         driver.inspectLock(VM);
         assertIsReplaced(leftover);
         assertThat(file(VM, "a")).content().doesNotContain("lock");
@@ -390,7 +393,7 @@ class GuestDriverTest {
     void failuresOfTheTaskAndOfTheCallerAreReportedWithTheirReason() throws IOException {
         configure(CT, "lock: mounted\n");
         assertFails(() -> driver.start(CT), "cannot start " + CT + " - CT is locked (mounted)");
-        assertFails(() -> driver.move(CT, "b", false), "cannot migrate " + CT + " - CT is locked (mounted)");
+        assertFails(() -> driver.move(CT, "b", false, Map.of()), "cannot migrate " + CT + " - CT is locked (mounted)");
         giveAway(VM, "");
         assertFails(() -> driver.start(VM), "unable to find configuration file for VM " + ID + " on node 'a'");
         assertFails(() -> driver.start("vm:../1"), "by its number");

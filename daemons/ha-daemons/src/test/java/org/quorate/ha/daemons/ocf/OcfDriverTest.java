@@ -287,11 +287,6 @@ class OcfDriverTest implements ResourceDriver {
     }
 
     @Override
-    public boolean move(String sid, String target, boolean live) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
     public void block(Set<String> unitSids) {
         throw new UnsupportedOperationException();
     }
