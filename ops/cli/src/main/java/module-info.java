@@ -20,6 +20,7 @@ open module org.quorate.cli {
     requires org.quorate.agent;
     requires org.quorate.tools;
     requires info.picocli;
+    requires io.github.javadiffutils;
     requires com.fasterxml.jackson.databind;
     requires org.quorate.qdevice.daemons;
     requires static transitive org.jspecify;

@@ -1,4 +1,4 @@
-"""Takes the ports of a stopped quorate-api with the node's TLS key, claims to be release 1.0, and logs each request.
+"""Takes the ports of a stopped quorate-api with the node's TLS key, gives no proof of a secret, and logs each request.
 
 Its facts are those in /tmp/forged-facts, and its log is /tmp/impostor.log.
 """

@@ -29,21 +29,6 @@ public record KnetParameters(
         links = List.copyOf(links);
     }
 
-    /** Returns a copy with different failure detection settings. */
-    public KnetParameters with(FailureDetectionSettings other) {
-        return new KnetParameters(
-                linkMode,
-                links,
-                pmtudIntervalS,
-                mtu,
-                compressionModel,
-                compressionThreshold,
-                compressionLevel,
-                blockUnlistedIps,
-                crypto,
-                other);
-    }
-
     /** Creates the settings from the values of {@link TotemKeys}. */
     public static KnetParameters of(
             ConfigKeyValues values, LinkMode linkMode, List<LinkParameters> links, CryptoParameters crypto) {

@@ -24,7 +24,6 @@ final class ConfigurationApplier {
     private final ConfiguredAddresses addresses;
     private final NodeOutputs outputs;
     private final Log log;
-    private final NodePolicy policy;
     private ClusterConfiguration current;
     private boolean linksConfigured;
     private boolean reloading;
@@ -36,8 +35,7 @@ final class ConfigurationApplier {
             Totem totem,
             ConfiguredAddresses addresses,
             NodeOutputs outputs,
-            Log log,
-            NodePolicy policy) {
+            Log log) {
         this.current = initial;
         this.cmap = cmap;
         this.network = network;
@@ -45,7 +43,6 @@ final class ConfigurationApplier {
         this.addresses = addresses;
         this.outputs = outputs;
         this.log = log;
-        this.policy = policy;
     }
 
     ClusterConfiguration current() {
@@ -106,7 +103,7 @@ final class ConfigurationApplier {
         if (linksConfigured && ofNetwork) {
             network.configure(current);
         }
-        totem.reconfigure(policy.totem(current.totem(), cmap));
+        totem.reconfigure(current.totem());
     }
 
     /** Reads the file again and applies either all of it or none of it (spec 30 §6.2). */
@@ -159,7 +156,7 @@ final class ConfigurationApplier {
             network.activateCrypto();
             network.cleanUpCrypto();
         }
-        totem.reconfigure(policy.totem(next.totem(), cmap));
+        totem.reconfigure(next.totem());
         return cryptoChanged && !promotesSecondaryKey;
     }
 }

@@ -22,13 +22,11 @@ final class KnetNetwork implements RingNetwork, TotemTransport, FastLossRecovery
     private final Knet knet;
     private final SendFailureReporter failures;
 
-    private final NodePolicy policy;
     private boolean repairs;
     private boolean announcesExit;
     private int changes;
 
-    KnetNetwork(Knet knet, SendFailureReporter failures, NodePolicy policy) {
-        this.policy = policy;
+    KnetNetwork(Knet knet, SendFailureReporter failures) {
         this.knet = knet;
         this.failures = failures;
     }
@@ -81,7 +79,7 @@ final class KnetNetwork implements RingNetwork, TotemTransport, FastLossRecovery
 
     @Override
     public boolean detectsDeafness() {
-        return repairs && policy.actsOnOneWayFaults();
+        return repairs;
     }
 
     @Override
@@ -96,7 +94,7 @@ final class KnetNetwork implements RingNetwork, TotemTransport, FastLossRecovery
      */
     @Override
     public void onCommitTokenLost() {
-        if (!repairs && policy.actsOnOneWayFaults()) {
+        if (!repairs) {
             knet.expireYoungLinks();
         }
     }
@@ -118,18 +116,14 @@ final class KnetNetwork implements RingNetwork, TotemTransport, FastLossRecovery
 
     // ---- Delegation to knet
 
-    private KnetParameters parameters(ClusterConfiguration configuration) {
-        return configuration.knet().with(policy.detection(configuration.knet().detection()));
-    }
-
     @Override
     public void initialise(ClusterConfiguration configuration) {
-        knet.initialise(parameters(configuration));
+        knet.initialise(configuration.knet());
     }
 
     @Override
     public void configure(ClusterConfiguration configuration) {
-        KnetParameters parameters = parameters(configuration);
+        KnetParameters parameters = configuration.knet();
         repairs = parameters.detection().fastRecovery();
         announcesExit = parameters.detection().fastFailover();
         changes++;

@@ -5,8 +5,7 @@ import org.quorate.knet.KnetListener;
 import org.quorate.totem.Totem;
 
 /**
- * Passes received messages and failed peers from knet to Totem. Link state changes only go to subscribers (spec 10
- * §12.5).
+ * Passes received messages from knet to Totem. Link state changes only go to subscribers (spec 10 §12.5).
  */
 final class KnetToTotemAdapter implements KnetListener {
     private static final int TOTEM_CHANNEL = 0;
@@ -32,13 +31,6 @@ final class KnetToTotemAdapter implements KnetListener {
     @Override
     public void onReachabilityChanged(int hostId, boolean reachable) {
         outputs.event(new NodeEvent.ReachabilityChanged(hostId, reachable));
-    }
-
-    @Override
-    public void onDeparted(int hostId, String reason) {
-        if (totem != null) {
-            totem.evict(hostId, reason);
-        }
     }
 
     @Override

@@ -106,7 +106,6 @@ public final class Node {
             throw new IllegalArgumentException(unsupported.text());
         }
         RandomSource random = surroundings.random();
-        NodePolicy policy = surroundings.policy();
         outputs = surroundings.outputs();
         recorder = surroundings.recorder();
         this.cmap = cmap;
@@ -130,31 +129,25 @@ public final class Node {
                                 random,
                                 surroundings.protection(),
                                 surroundings.codecs(),
-                                policy,
                                 outputs,
                                 links),
-                        failures,
-                        policy);
+                        failures);
         totem = new Totem(
                 nodeId,
-                policy.totem(configuration.totem(), cmap),
+                configuration.totem(),
                 stored.ringSequence(),
                 timers,
                 log,
                 random,
                 network.transport(),
                 outputs::storeRingSequence,
-                delivery,
-                policy);
+                delivery);
         links.connect(totem);
-        exitNotice = network instanceof KnetNetwork knet && policy.hasExitNotices()
-                ? new ExitNoticeRefresher(knet, totem, random, outputs)
-                : null;
+        exitNotice = network instanceof KnetNetwork knet ? new ExitNoticeRefresher(knet, totem, random, outputs) : null;
         if (udp != null) {
             udp.connect(totem);
         }
-        configurationApplier =
-                new ConfigurationApplier(configuration, cmap, network, totem, addresses, outputs, log, policy);
+        configurationApplier = new ConfigurationApplier(configuration, cmap, network, totem, addresses, outputs, log);
         gracefulShutdown = new GracefulShutdown(timers, totem, this::leave);
         KnetLeases leases = network instanceof KnetNetwork knet ? new KnetLeases(knet.leases(), totem) : null;
         NodeServiceHost host = new NodeServiceHost(
@@ -167,27 +160,6 @@ public final class Node {
                 gracefulShutdown,
                 this::exit);
         services = new ServiceEngines(nodeId, cmap, addresses, timers, log, totem, host, allowsUnsafeQuorum(cmap));
-        if (!policy.keepsControlMessages()) {
-            services.dropControlMessagesWhenFull();
-        }
-        if (!policy.waitsAcrossReload()) {
-            services.votequorum().endWaitAtEveryReload();
-        }
-        if (!policy.dropsExpiredDeviceVote()) {
-            services.votequorum().countExpiredDeviceVote();
-        }
-        if (!policy.guardsTies()) {
-            services.votequorum().leaveTiesUnguarded();
-        }
-        if (!policy.knowsExtraInfo()) {
-            services.warnOfExtraInfo();
-        }
-        if (policy.evictsPmxcfs()) {
-            services.cpg().evictUnresponsivePmxcfs();
-        }
-        if (policy.carriesAcks()) {
-            services.cpg().carryAcksOnToken();
-        }
         if (leases != null) {
             leases.connect(services.votequorum().lease());
         }

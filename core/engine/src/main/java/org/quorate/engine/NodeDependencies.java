@@ -12,25 +12,13 @@ import org.quorate.knet.crypto.PacketProtection;
  * @param protection encrypts and decrypts packets
  * @param codecs compress and decompress messages
  * @param recorder is notified of all inputs
- * @param policy {@link NodePolicy#LIVE} unless an older recording is being replayed
  */
 public record NodeDependencies(
         RandomSource random,
         NodeOutputs outputs,
         PacketProtection.Factory protection,
         CompressionCodec.Factory codecs,
-        InputRecorder recorder,
-        NodePolicy policy) {
-    /** Creates the dependencies of a node that has the behavior of the current release. */
-    public NodeDependencies(
-            RandomSource random,
-            NodeOutputs outputs,
-            PacketProtection.Factory protection,
-            CompressionCodec.Factory codecs,
-            InputRecorder recorder) {
-        this(random, outputs, protection, codecs, recorder, NodePolicy.LIVE);
-    }
-
+        InputRecorder recorder) {
     /** Returns the dependencies of a node whose inputs are not recorded. */
     public static NodeDependencies of(RandomSource random, NodeOutputs outputs) {
         return new NodeDependencies(

@@ -11,7 +11,7 @@ public final class PveManagerVersion {
 
     private PveManagerVersion() {}
 
-    /** Returns whether the version is below the other. A release is above all its previews, and a malformed version below everything. */
+    /** Returns whether the version is below the other. A release is above all its prereleases, and a malformed version below everything. */
     public static boolean isBelow(String version, String other) {
         return Arrays.compare(numbers(version), numbers(other)) < 0;
     }

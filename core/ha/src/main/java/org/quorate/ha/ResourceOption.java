@@ -30,8 +30,7 @@ public enum ResourceOption {
             "auto-rebalance",
             new Flag(),
             "1",
-            "Whether automatic rebalancing may move the service, or one that must run on the same node.",
-            /* featureLevel= */ 1),
+            "Whether automatic rebalancing may move the service, or one that must run on the same node."),
     COMMENT("comment", Text.COMMENT, "", "A description of at most 4096 characters."),
     GROUP("group", Text.GROUP, "", "The group of the resource, while groups exist."),
 
@@ -53,8 +52,7 @@ public enum ResourceOption {
             "",
             "A test that the running service must pass: `tcp:PORT`, `tcp:HOST:PORT`, an `http://` or `https://` URL,"
                     + " `exec:COMMAND`, which a shell runs as root, or `agent`, which pings the QEMU guest agent of a VM."),
-    CHECK_INTERVAL(
-            "check-interval", new Range(1, 3600), "10", "The seconds between two checks.", /* featureLevel= */ 1),
+    CHECK_INTERVAL("check-interval", new Range(1, 3600), "10", "The seconds between two checks."),
     CHECK_TIMEOUT(
             "check-timeout",
             new Range(1, 600),
@@ -68,17 +66,8 @@ public enum ResourceOption {
             "60",
             "The seconds after a start in which the first check must pass. With `after`, the default is 60 for all types."),
     FAILURE_TIMEOUT(
-            "failure-timeout",
-            new Range(1, 86_400),
-            "600",
-            "The seconds after which a failure no longer counts.",
-            /* featureLevel= */ 1),
-    DISABLED_ON(
-            "disabled-on",
-            Text.NODE_NAMES,
-            "",
-            "Absent nodes on which the unit is known not to start at boot.",
-            /* featureLevel= */ 1),
+            "failure-timeout", new Range(1, 86_400), "600", "The seconds after which a failure no longer counts."),
+    DISABLED_ON("disabled-on", Text.NODE_NAMES, "", "Absent nodes on which the unit is known not to start at boot."),
     INTERFACE(
             "interface",
             Text.INTERFACE,
@@ -94,16 +83,14 @@ public enum ResourceOption {
             "start-timeout",
             new Range(1, 3600),
             "",
-            "The seconds that the agent's `start` may take. By default, it gets the time in its metadata.",
-            /* featureLevel= */ 1),
+            "The seconds that the agent's `start` may take. By default, it gets the time in its metadata."),
     STOP_TIMEOUT(
             "stop-timeout",
             new Range(1, 3600),
             "",
-            "The seconds that the agent's `stop` may take. By default, it gets the time in its metadata.",
-            /* featureLevel= */ 1);
+            "The seconds that the agent's `stop` may take. By default, it gets the time in its metadata.");
 
-    /** The keys that describe the check of a guest. 1.0.0 takes each of them for damage in a guest's section. */
+    /** The keys that describe the check of a guest. */
     public static final Set<String> CHECK_KEYS =
             Set.of(CHECK.key(), CHECK_INTERVAL.key(), CHECK_TIMEOUT.key(), CHECK_FAILURES.key(), READY_TIMEOUT.key());
 
@@ -114,14 +101,8 @@ public enum ResourceOption {
     private final ValueSyntax syntax;
     private final String usualDefault;
     private final String meaning;
-    private final int featureLevel;
 
     ResourceOption(String key, ValueSyntax syntax, String usualDefault, String meaning) {
-        this(key, syntax, usualDefault, meaning, 0);
-    }
-
-    ResourceOption(String key, ValueSyntax syntax, String usualDefault, String meaning, int featureLevel) {
-        this.featureLevel = featureLevel;
         this.key = key;
         this.syntax = syntax;
         this.usualDefault = usualDefault;
@@ -139,11 +120,6 @@ public enum ResourceOption {
 
     public ValueSyntax syntax() {
         return syntax;
-    }
-
-    /** Returns the feature level in lrm_status from which Quorate's manager knows the property. */
-    public int featureLevel() {
-        return featureLevel;
     }
 
     /** Returns whether Proxmox VE knows the property too. */

@@ -41,8 +41,7 @@ public final class Knet {
     private final PathMtuDiscovery mtuDiscovery;
     private final LinkHeartbeat heartbeat;
     private final LinkProber linkProber;
-    private final FailureDetector detector;
-    private final KnetPolicy policy;
+    private final PingFailureDetector detector;
     private final MembershipLeases leases;
     private final DroppedPacketReporter faults;
     private final LinkConfigurator linkConfigurator;
@@ -74,16 +73,7 @@ public final class Knet {
      */
     public Knet(
             int localNodeId, Timers timers, Log log, RandomSource random, DatagramSender below, KnetListener above) {
-        this(
-                localNodeId,
-                timers,
-                log,
-                random,
-                PacketProtection.ENCRYPTING,
-                CompressionCodec.COMPRESSING,
-                KnetPolicy.DEFAULT,
-                below,
-                above);
+        this(localNodeId, timers, log, random, PacketProtection.ENCRYPTING, CompressionCodec.COMPRESSING, below, above);
     }
 
     /**
@@ -98,14 +88,12 @@ public final class Knet {
             RandomSource random,
             PacketProtection.Factory protection,
             CompressionCodec.Factory codecs,
-            KnetPolicy policy,
             DatagramSender below,
             KnetListener above) {
         if (localNodeId < 1 || localNodeId > KnetConstants.MAX_NODE_ID) {
             throw new IllegalArgumentException("Knet requires nodeid to be 1..65535, not " + localNodeId);
         }
         this.log = log;
-        this.policy = policy;
         this.timers = timers;
         this.tick = timers.create("knet tick", this::onTick);
         crypto = new CryptoSlots(protection, random, log);
@@ -114,7 +102,7 @@ public final class Knet {
         ControlPacketSender control = new ControlPacketSender(localNodeId, crypto, below, statistics);
         mtuDiscovery = new PathMtuDiscovery(timers, log, hosts, crypto, control, selection, this::notifyListener);
         linkConfigurator = new LinkConfigurator(localNodeId, log, hosts, crypto, selection, mtuDiscovery, above);
-        linkProber = new LinkProber(timers, log, hosts, control, selection, above, policy);
+        linkProber = new LinkProber(timers, log, hosts, control, selection, above);
         detector = linkProber.detector();
         leases = new MembershipLeases(timers, hosts, control, linkProber);
         heartbeat = new LinkHeartbeat(timers, log, hosts, control, selection, mtuDiscovery, linkProber);
@@ -146,8 +134,7 @@ public final class Knet {
                 leases,
                 faults,
                 above,
-                statistics,
-                policy);
+                statistics);
     }
 
     /**
@@ -192,9 +179,8 @@ public final class Knet {
         selection.setMode(next.linkMode());
         mtuDiscovery.setRepeating(next.detection().fastRecovery());
         linkProber.configure(next.detection());
-        detector.configure(next.detection());
         leases.configure(next.detection().leaseMs());
-        firewallLimitsMtu = !next.detection().fastRecovery() || !policy.treatsFirewallErrorAsLoss();
+        firewallLimitsMtu = !next.detection().fastRecovery();
     }
 
     /** Enables sending and receiving of data and begins to ping. */
@@ -281,9 +267,6 @@ public final class Knet {
             if (failed != null && failed.peer.isSameAddress(destination)) {
                 heartbeat.onPeerError(failed, errnoText);
                 faults.countRefusal(failed);
-                if (errnoText.equals(LinkHeartbeat.REFUSED) && offender.isSameAddress(destination)) {
-                    detector.onRefused(failed);
-                }
             }
         }
         linkConfigurator.notifyListener();
@@ -453,7 +436,6 @@ public final class Knet {
         tick.start(KnetConstants.TICK_NANOS);
         heartbeat.onTick();
         mtuDiscovery.onTick();
-        detector.onTick();
         leases.onTick();
         linkConfigurator.notifyListener();
     }

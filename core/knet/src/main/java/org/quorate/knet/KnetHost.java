@@ -49,14 +49,6 @@ public final class KnetHost {
         return id;
     }
 
-    public boolean isSelf() {
-        return self;
-    }
-
-    public boolean isReachable() {
-        return reachable;
-    }
-
     /** Returns the configured links in ascending order. */
     public List<Link> configuredLinks() {
         List<Link> configured = new ArrayList<>();
@@ -66,11 +58,6 @@ public final class KnetHost {
             }
         }
         return configured;
-    }
-
-    /** Returns the first link on which data is sent. The host must be another node, and reachable. */
-    public Link firstActiveLink() {
-        return active[0];
     }
 
     @Nullable

@@ -14,13 +14,6 @@ public interface KnetListener {
     void onReachabilityChanged(int hostId, boolean reachable);
 
     /**
-     * Reports that the {@link FailureDetector} wants a host evicted. The default detector never does.
-     *
-     * @param reason the text that follows, for example, "node 3" in the log
-     */
-    default void onDeparted(int hostId, String reason) {}
-
-    /**
      * Returns whether the layer above still waits for this host, so that its lost links should be restored as fast as
      * possible. It must have no side effects.
      */

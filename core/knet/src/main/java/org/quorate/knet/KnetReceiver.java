@@ -48,10 +48,7 @@ final class KnetReceiver {
     private final PathMtuDiscovery mtuDiscovery;
     private final LinkHeartbeat heartbeat;
     private final LinkProber linkProber;
-    private final FailureDetector detector;
-    private final boolean reassemblesLateMessages;
-    private final boolean ignoresPongsForPredecessor;
-    private final boolean rewindsWindow;
+    private final PingFailureDetector detector;
     private final LinkSelector selection;
     private final ControlPacketSender control;
     private final MembershipLeases leases;
@@ -78,8 +75,7 @@ final class KnetReceiver {
             MembershipLeases leases,
             DroppedPacketReporter faults,
             KnetListener above,
-            KnetGlobalStatistics statistics,
-            KnetPolicy policy) {
+            KnetGlobalStatistics statistics) {
         this.localNodeId = localNodeId;
         this.log = log;
         this.hosts = hosts;
@@ -89,9 +85,6 @@ final class KnetReceiver {
         this.heartbeat = heartbeat;
         this.linkProber = linkProber;
         this.detector = linkProber.detector();
-        this.reassemblesLateMessages = policy.reassemblesLateMessages();
-        this.ignoresPongsForPredecessor = policy.ignoresPongsForPredecessor();
-        this.rewindsWindow = policy.rewindsDuplicateWindow();
         this.selection = selection;
         this.control = control;
         this.leases = leases;
@@ -170,7 +163,6 @@ final class KnetReceiver {
         if (link == null) {
             return;
         }
-        detector.onPacket(host);
         switch (type) {
             case PacketHeader.DATA -> onData(link, packet, offset, length, decrypted);
             case PacketHeader.PING -> onPing(link, packet, offset, length);
@@ -236,7 +228,7 @@ final class KnetReceiver {
      * counted past them. Only numbers from the same link are compared, because the duplicates on a slower link must still be dropped.
      */
     private void rewindIfBehind(Link link, int announcedSeq) {
-        if (rewindsWindow && announcedSeq != 0 && isLater(link.newestSeq, announcedSeq)) {
+        if (announcedSeq != 0 && isLater(link.newestSeq, announcedSeq)) {
             link.host.sender.rewind(announcedSeq);
         }
         link.newestSeq = announcedSeq;
@@ -251,7 +243,7 @@ final class KnetReceiver {
             return;
         }
         link.statistics.pong.received(length);
-        if (ignoresPongsForPredecessor && heartbeat.isForPredecessor(link.host, ping)) {
+        if (heartbeat.isForPredecessor(link.host, ping)) {
             debug("rx: Host %d answers a ping of an earlier process. Discarding packet.", link.host.id);
             return;
         }
@@ -295,9 +287,6 @@ final class KnetReceiver {
             link.newestSeq = data.seq();
         }
         PeerReceiveState sender = host.sender;
-        if (!reassemblesLateMessages) {
-            sender.expireFragments();
-        }
         if (sender.isDuplicate(data.seq())) {
             if (selection.mode() != LinkMode.ACTIVE) {
                 debug("rx: Packet has already been delivered");

@@ -15,7 +15,7 @@ final class LinkHeartbeat {
     private static final long NANOS_PER_MICRO = 1_000L;
 
     /** The error text for a port on which no process listens. */
-    static final String REFUSED = "Connection refused";
+    private static final String REFUSED = "Connection refused";
 
     /** ICMP errors that take a link down at the next tick (spec 10 §11.2). */
     private static final List<String> FATAL_ERRORS = List.of(

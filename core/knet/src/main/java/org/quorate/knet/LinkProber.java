@@ -1,6 +1,5 @@
 package org.quorate.knet;
 
-import java.util.List;
 import java.util.function.IntSupplier;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
@@ -15,13 +14,13 @@ import org.quorate.config.FailureDetectionSettings;
  * stays silent while another link to the same host answers is bypassed long before it goes down. Peers see ordinary
  * pings and answer them as usual.
  */
-public final class LinkProber {
+final class LinkProber {
     private static final long NANOS_PER_MS = 1_000_000;
 
     /**
      * The time that an answer may take on top of two round trips, because a process has to be woken up on each side.
      */
-    public static final long STEP_NANOS = 25 * NANOS_PER_MS;
+    private static final long STEP_NANOS = 25 * NANOS_PER_MS;
 
     /** The number of missed pongs after which a link is pinged four times less often. */
     private static final int QUICK_MISSES = 4;
@@ -50,8 +49,7 @@ public final class LinkProber {
     private final ControlPacketSender control;
     private final LinkSelector selection;
     private final KnetListener above;
-    private final KnetPolicy policy;
-    private final FailureDetector detector;
+    private final PingFailureDetector detector;
     private final Timer step;
     private FailureDetectionSettings detection = FailureDetectionSettings.BY_TIMEOUTS;
     private int open;
@@ -63,8 +61,7 @@ public final class LinkProber {
             KnetHostTable hosts,
             ControlPacketSender control,
             LinkSelector selection,
-            KnetListener above,
-            KnetPolicy policy) {
+            KnetListener above) {
         this.timers = timers;
         this.log = log;
         this.hosts = hosts;
@@ -72,17 +69,11 @@ public final class LinkProber {
         this.selection = selection;
         this.above = above;
         this.step = timers.create("unanswered pings", this::onStep);
-        this.policy = policy;
-        this.detector = policy.failureDetector(timers, this, above);
+        this.detector = new PingFailureDetector(timers, this, above);
     }
 
-    FailureDetector detector() {
+    PingFailureDetector detector() {
         return detector;
-    }
-
-    /** Returns all hosts, including this node, in ascending order of node id. */
-    public List<KnetHost> hosts() {
-        return List.of(hosts.all());
     }
 
     /**
@@ -115,18 +106,18 @@ public final class LinkProber {
      * before that.
      */
     int announcedSeq(KnetHost host) {
-        return isOn() && !host.hasAnswered && policy.announcesStartUntilAnswered() ? 0 : lastSeq.getAsInt();
+        return isOn() && !host.hasAnswered ? 0 : lastSeq.getAsInt();
     }
 
     /** Returns how long an answer on this link may take. */
-    public static long answerTimeoutNanos(Link link) {
+    private static long answerTimeoutNanos(Link link) {
         return STEP_NANOS + 2 * Math.max(0, link.linkProbeState.shortestNanos);
     }
 
     // ---- sending pings
 
     /** Pings every link of the host that is up, except those on which an answer is already outstanding. */
-    public void probe(KnetHost host) {
+    void probe(KnetHost host) {
         for (Link link : host.links) {
             if (link != null && link.isUp() && !link.loopback) {
                 probe(link);
@@ -135,7 +126,7 @@ public final class LinkProber {
     }
 
     /** Pings the link, unless an answer is already outstanding. */
-    public void probe(Link link) {
+    void probe(Link link) {
         if (!link.linkProbeState.isOpen) {
             ping(link);
         }
@@ -167,7 +158,7 @@ public final class LinkProber {
     }
 
     /** Counts the time until the link's next missed pong from now. */
-    public void restartWait(Link link) {
+    private void restartWait(Link link) {
         link.linkProbeState.waitingSinceNanos = timers.nowNanos();
     }
 
@@ -176,13 +167,8 @@ public final class LinkProber {
      * between corosync nodes take several ping intervals, and a ring stalls from the moment its first member sees a new
      * node until the last one does.
      */
-    public void startFastLinkUp(Link link) {
+    void startFastLinkUp(Link link) {
         link.linkProbeState.hurriesUntilNanos = timers.nowNanos() + link.pongTimeoutNanos;
-    }
-
-    /** Undoes {@link #startFastLinkUp}. */
-    public void stopFastLinkUp(Link link) {
-        link.linkProbeState.hurriesUntilNanos = 0;
     }
 
     /** Handles a link that went down. */

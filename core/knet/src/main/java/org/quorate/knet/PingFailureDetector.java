@@ -11,7 +11,7 @@ import org.quorate.base.time.Timers;
  * <p>It never evicts a host. ICMP errors prove nothing, because a firewall sends them for a process that is alive, and
  * silence may be a one-way fault. Only exit notices and {@link MembershipLeases} make an early eviction safe.
  */
-final class PingFailureDetector implements FailureDetector {
+final class PingFailureDetector {
     private final Timers timers;
     private final LinkProber prober;
     private final KnetListener above;
@@ -22,14 +22,13 @@ final class PingFailureDetector implements FailureDetector {
         this.above = above;
     }
 
-    @Override
-    public void onPingSent(Link link) {
+    /** Records a timed ping of any kind. */
+    void onPingSent(Link link) {
         link.linkProbeState.balance.onPing(timers.nowNanos());
     }
 
-    /** A link that is up is pinged until its {@link PingLossTracker} is settled. */
-    @Override
-    public boolean onPong(Link link) {
+    /** Records a pong, and returns whether to ping again at once. A link that is up is pinged until its {@link PingLossTracker} is settled. */
+    boolean onPong(Link link) {
         if (prober.isOn() && (link.connected || above.isAwaited(link.host.id))) {
             return !link.linkProbeState.balance.onPong() && link.connected;
         }
@@ -40,8 +39,7 @@ final class PingFailureDetector implements FailureDetector {
     }
 
     /** While the ring waits for the host, the link is pinged rapidly, so that its recovery need not wait for the heartbeat. */
-    @Override
-    public void onLastLinkLost(Link link) {
+    void onLastLinkLost(Link link) {
         // An ICMP error takes a link down one pong timeout earlier than silence does. The pings must not stop earlier
         // because of that, or a firewall that rejects packets would break a ring that survives one that drops them.
         link.linkProbeState.awaitedUntilNanos =
@@ -49,14 +47,13 @@ final class PingFailureDetector implements FailureDetector {
         prober.probe(link);
     }
 
-    /** A silent link can be bypassed only if there is another one. */
-    @Override
-    public boolean isWorthProbing(KnetHost host) {
+    /** Returns whether pings can help when a message is missing. A silent link can be bypassed only if there is another one. */
+    boolean isWorthProbing(KnetHost host) {
         return Integer.bitCount(host.linksUp()) > 1;
     }
 
-    @Override
-    public boolean isDeaf(Link arrival) {
+    /** Returns whether the host at the other end of this link answers on none of its links, so that its messages are dropped. */
+    boolean isDeaf(Link arrival) {
         if (!prober.isOn() || arrival.linkProbeState.misses == 0) {
             return false;
         }
@@ -68,8 +65,8 @@ final class PingFailureDetector implements FailureDetector {
         return true;
     }
 
-    @Override
-    public boolean isDeafSince(KnetHost host, long sinceNanos) {
+    /** Returns whether the host has answered hardly any pings, on any link, since the given time. */
+    boolean isDeafSince(KnetHost host, long sinceNanos) {
         for (Link link : host.links) {
             if (link != null && link.enabled && !link.linkProbeState.balance.isUnsettledSince(sinceNanos)) {
                 return false;

@@ -74,7 +74,6 @@ public final class ServiceEngines implements TotemListener {
     /** The loaded services, which are iterated in ascending order of service number. */
     private final Map<ServiceId, ServiceEngine> loaded = new EnumMap<>(ServiceId.class);
 
-    private boolean knowsExtraInfo = true;
     private boolean started;
     private boolean stopping;
 
@@ -328,7 +327,7 @@ public final class ServiceEngines implements TotemListener {
         if (service == null || engine == null) {
             return;
         }
-        if (service == ServiceId.VOTEQUORUM && function == QDEVICE_EXTRA_INFO && knowsExtraInfo) {
+        if (service == ServiceId.VOTEQUORUM && function == QDEVICE_EXTRA_INFO) {
             return;
         }
         if (function >= service.messageFunctions()) {
@@ -404,16 +403,6 @@ public final class ServiceEngines implements TotemListener {
     /** Returns whether the service is loaded, so that its clients are served and its messages are processed. */
     public boolean isLoaded(ServiceId service) {
         return loaded.containsKey(service);
-    }
-
-    /** Delegates to {@link ServiceMessageSender#dropWhenFull}. */
-    public void dropControlMessagesWhenFull() {
-        channel.dropWhenFull();
-    }
-
-    /** Makes the extra information of a QDevice an unknown message. Only the replay of older recordings needs this. */
-    public void warnOfExtraInfo() {
-        knowsExtraInfo = false;
     }
 
     /** Returns the gate that every client request has to pass. */

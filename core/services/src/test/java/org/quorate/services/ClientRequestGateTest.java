@@ -85,21 +85,6 @@ class ClientRequestGateTest {
     }
 
     @Test
-    void inTheReplayOfAnEarlierReleaseAFullControlQueueLosesMessages() {
-        channel.dropWhenFull();
-        ring.room = 0;
-        for (int waiting = 0; waiting < 5_000; waiting++) {
-            channel.send(ServiceId.VOTEQUORUM, 0, new byte[32]);
-        }
-        assertThat(gate.permission(ServiceId.VOTEQUORUM, SET_EXPECTED, 24)).isEqualTo(StatusCode.OK);
-
-        ring.room = 100_000;
-        channel.onTokenSent();
-
-        assertThat(ring.sent).hasSize(4_096);
-    }
-
-    @Test
     void whatNoRingCanCarryAndWhatNoServiceKnowsIsRefused() {
         gate.setInSync(false);
         ring.room = Integer.MAX_VALUE;

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.StatusCode;
 import org.quorate.simulation.invariant.InvariantChecker;
 import org.quorate.simulation.invariant.Liveness;
@@ -109,39 +107,12 @@ class CutOffSenderTest {
                 .orElseThrow();
     }
 
-    private static SimulatedClusterBuilder lingering() {
-        return SimulatedClusterBuilder.ofNodes(3).totem("token_linger: 3");
-    }
-
     @Test
     void aClientIsOneMessageAheadAsOnCorosync() {
         assertThat(longestChainAhead(SimulatedClusterBuilder.ofNodes(3).totem("fast_recovery: no"), "any", false))
                 .isOne();
         assertThat(longestChainAhead(SimulatedClusterBuilder.ofNodes(3), "any", false))
                 .isOne();
-    }
-
-    @Test
-    void aConfiguredLingerLetsAClientGetFurtherAhead() {
-        assertThat(longestChainAhead(lingering(), "any", false)).isGreaterThan(10);
-    }
-
-    @ParameterizedTest(name = "another client sends: {0}")
-    @ValueSource(booleans = {false, true})
-    void pmxcfsIsOneMessageAheadEvenWithALinger(boolean otherClientSends) {
-        assertThat(longestChainAhead(lingering(), "pve_dcdb_v1\0", otherClientSends))
-                .isOne();
-    }
-
-    @Test
-    void theTokenLingersAgainWhenPmxcfsHasSent() {
-        Run run = new Run(lingering(), "pve_dcdb_v1\0");
-        assertThat(run.send(CLIENT, new byte[8])).isTrue();
-        run.cluster.runFor(10);
-        run.startChain(OTHER_CLIENT);
-        run.cluster.runFor(1);
-        run.cutAfter(0);
-        assertThat(run.packets[1] - run.packets[2]).isGreaterThan(10);
     }
 
     /** If the cut falls between the token and the packets that follow it, the token comes back once more. */

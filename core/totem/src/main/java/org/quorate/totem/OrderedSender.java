@@ -17,12 +17,6 @@ public interface OrderedSender {
     }
 
     /**
-     * Keeps the messages queued so far away from a lingering token: they are sent only when the token arrives, and that visit passes
-     * it on at once. Call it after {@link #send} for a client that treats delivery as an acknowledgement (docs/internals/ring-optimizations.md).
-     */
-    default void excludeFromLinger() {}
-
-    /**
      * Reports the progress of the local file system, so that the token can wait briefly for its next message. This
      * affects only timing.
      */

@@ -11,7 +11,6 @@ import static org.quorate.config.key.TotemKeys.WINDOW_SIZE;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.time.Timers;
-import org.quorate.base.wire.Endian;
 import org.quorate.totem.queue.MessageBuffer;
 import org.quorate.totem.queue.SequenceNumbers;
 import org.quorate.totem.queue.SortQueue;
@@ -41,24 +40,8 @@ final class OrfTokenHandler {
     private final RetransmitListLogger retransmitListLogger;
     private final PeerCapabilities peerCapabilities;
     private final FlowControlWindowScaler growth;
-    private final TokenLinger tokenLinger;
     private final PmxcfsTokenDelay delay;
     private final TokenAckCarrier ackCarrier;
-    private final TotemPolicy policy;
-
-    /**
-     * A copy of the token for use while this member lingers. Duplicates that arrive in the meantime overwrite the
-     * instance that was passed in.
-     */
-    private final OrfToken kept = new OrfToken();
-
-    private final byte[] keptBytes = new byte[OrfToken.MAX_BYTES];
-
-    /** The number of window slots that this visit may use. */
-    private int places;
-
-    /** The token's aru at the previous visit. */
-    private int aruBefore;
 
     /** The packets that were numbered at this visit and have not been sent yet, in order. */
     private final ArrayDeque<MessageBuffer> numbered = new ArrayDeque<>();
@@ -84,13 +67,10 @@ final class OrfTokenHandler {
             PeerCapabilities peerCapabilities,
             TokenAckCarrier ackCarrier,
             Timers clock,
-            RetransmitListLogger logger,
-            TotemPolicy policy) {
-        this.policy = policy;
+            RetransmitListLogger logger) {
         this.peerCapabilities = peerCapabilities;
         this.ackCarrier = ackCarrier;
         this.growth = new FlowControlWindowScaler(ring);
-        this.tokenLinger = new TokenLinger(ring, clock, this::goOn);
         this.delay = new PmxcfsTokenDelay(clock, token -> {
             // The ring may have broken in the meantime. The token is then dropped, as it could be in the network.
             if (!ring.left && ring.state == TotemState.OPERATIONAL) {
@@ -146,15 +126,13 @@ final class OrfTokenHandler {
             return;
         }
         watch.onVisit();
-        tokenLinger.stop();
         totalOrderBuffer.stopWithholding();
-        boolean isOnlySender = tokenLinger.isOnlySender(token);
         ring.isInstalledByAll = ring.state == TotemState.OPERATIONAL;
         releaseWhatAllHave(token);
         ackCarrier.onVisit(token);
         safeDeliveryQueue.onVisit();
         messagePacker.flush();
-        aruBefore = ring.lastAru;
+        int aruBefore = ring.lastAru;
         ring.lastAru = token.aru;
         int allowed = flowControl.allowance(token, queues.backlog(), nowNanos);
         stats.onToken(nowNanos, ring.backlog);
@@ -170,36 +148,18 @@ final class OrfTokenHandler {
             ring.tokenHeld = false;
             forward = true;
         }
-        places = retransmitted + boundByWindow(token, flowControl.forNewMessages(allowed - retransmitted));
-        number(token, places);
-        if (tokenLinger.waits(token, numbered.size(), isOnlySender && forward && mayLinger())) {
-            ring.lastTokenSeq = token.tokenSeq;
-            var _ = kept.decode(keptBytes, 0, token.encode(keptBytes, 0), Endian.LITTLE);
-            linger();
-        } else {
-            finish(token);
-        }
+        number(token, retransmitted + boundByWindow(token, flowControl.forNewMessages(allowed - retransmitted)));
+        finish(token, aruBefore);
     }
 
     /** Records that a client has queued a message for this visit or the next. */
     void onMessage() {
-        tokenLinger.onMessage();
         delay.onMessage();
     }
 
     void onCommitStep(PmxcfsCommitStep step) {
         delay.onStep(step);
         ackCarrier.onStep(step);
-    }
-
-    void excludeFromLinger() {
-        if (policy.staysWithinOneVisit()) {
-            tokenLinger.exclude();
-        }
-    }
-
-    private boolean mayLinger() {
-        return isQuiet() && Integer.compareUnsigned(growth.used(), places) < 0;
     }
 
     /**
@@ -209,42 +169,12 @@ final class OrfTokenHandler {
         return peerCapabilities.isWholeRing() && !ring.waitingTransAck && !losses.isLossy() && !queues.hasNext();
     }
 
-    private void linger() {
-        sendNumbered(kept, 0);
-        totalOrderBuffer.deliver(ring.highSeqReceived);
-    }
-
-    private void goOn() {
-        if (ring.left || ring.state != TotemState.OPERATIONAL || !ring.isMyRing(kept.ringRep, kept.ringSeq)) {
-            tokenLinger.stop();
-            return;
-        }
-        if (!tokenLinger.hasExcluded()) {
-            messagePacker.flush();
-            number(kept, places);
-        }
-        if (tokenLinger.waits(kept, numbered.size(), mayLinger())) {
-            linger();
-        } else {
-            // Duplicates of the token may have changed these two flags in the meantime.
-            forward = true;
-            ring.tokenHeld = false;
-            finish(kept);
-        }
-    }
-
-    private void finish(OrfToken token) {
+    private void finish(OrfToken token, int aruBefore) {
         sendNumbered(token, afterToken());
-        if (!numbered.isEmpty() && policy.staysWithinOneVisit()) {
+        if (!numbered.isEmpty()) {
             // If sending fails right after the token, the token still comes back. A client must not have reacted to the
             // lost packets by then, or this node would be two visits ahead of the others.
             totalOrderBuffer.withholdAfter(token.seq - numbered.size());
-        }
-        if (ring.state == TotemState.OPERATIONAL
-                && !ring.waitingTransAck
-                && !queues.hasNext()
-                && messagePacker.isEmpty()) {
-            tokenLinger.onAllSent();
         }
         flowControl.account(token, growth.used());
         updateAru(token);

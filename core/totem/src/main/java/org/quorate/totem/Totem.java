@@ -88,8 +88,7 @@ public final class Totem implements OrderedSender {
             RandomSource random,
             TotemTransport below,
             RingSequenceStore store,
-            TotemListener above,
-            TotemPolicy policy) {
+            TotemListener above) {
         if (localNodeId == 0) {
             throw new IllegalArgumentException("0 is not a valid node id");
         }
@@ -174,8 +173,7 @@ public final class Totem implements OrderedSender {
                 peerCapabilities,
                 ackCarrier,
                 timers,
-                new RetransmitListLogger(timers, below, this.log),
-                policy);
+                new RetransmitListLogger(timers, below, this.log));
         this.log.debug("waiting_trans_ack changed to %d", 1);
         this.log.parameters(parameters, MessagePacker.effectiveMtu(parameters.get(NETMTU)), true);
     }
@@ -341,11 +339,6 @@ public final class Totem implements OrderedSender {
     }
 
     @Override
-    public void excludeFromLinger() {
-        visit.excludeFromLinger();
-    }
-
-    @Override
     public void onCommitStep(PmxcfsCommitStep step) {
         visit.onCommitStep(step);
     }
@@ -466,11 +459,6 @@ public final class Totem implements OrderedSender {
     }
 
     // -------------------------------------------------------------- reception
-
-    /** Returns whether messages from this node to itself are waiting for {@link #runLocal}. */
-    public boolean hasLocal() {
-        return !loopback.isEmpty();
-    }
 
     /**
      * Handles one message from this node to itself, as a separate input.

@@ -43,8 +43,7 @@ class CaptureReplayTest {
                     RandomSource.seeded(1),
                     this,
                     seq -> log.add("store " + seq),
-                    this,
-                    TotemPolicy.DEFAULT);
+                    this);
         }
 
         void at(long micros) {
@@ -58,8 +57,8 @@ class CaptureReplayTest {
         }
 
         void drain() {
-            while (totem.hasLocal()) {
-                totem.runLocal();
+            while (totem.runLocal()) {
+                // Each message may queue another.
             }
         }
 

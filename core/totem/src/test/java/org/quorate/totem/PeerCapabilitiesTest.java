@@ -8,7 +8,6 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.base.wire.Endian;
-import org.quorate.config.key.TotemKeys;
 import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.MessageType;
 import org.quorate.totem.wire.OrfToken;
@@ -97,7 +96,7 @@ class PeerCapabilitiesTest {
     @BeforeEach
     void threeQuorateNodes() {
         for (int id = 1; id <= 3; id++) {
-            VirtualNode node = cluster.add(id, VirtualCluster.parameters(3).with(TotemKeys.TOKEN_LINGER_MS, 3));
+            VirtualNode node = cluster.add(id, VirtualCluster.parameters(3));
             node.repair = new NoOpLossRecovery();
             node.start();
         }
@@ -109,55 +108,6 @@ class PeerCapabilitiesTest {
         cluster.node(id).repair = null;
         cluster.node(id).restart();
         form();
-    }
-
-    /** Makes the node send a message 50 µs after each of its own has been delivered. */
-    private void converse(int id) {
-        VirtualNode node = cluster.node(id);
-        node.hook = delivery -> {
-            if (delivery instanceof VirtualNode.Delivery.Message message && message.sender() == id) {
-                cluster.schedule(cluster.nowNanos() + 50_000, () -> node.send("next"));
-            }
-        };
-        assertThat(node.send("first")).isTrue();
-    }
-
-    private int deliveredWithin(long ms) {
-        cluster.node(3).deliveries.clear();
-        cluster.runFor(ms);
-        return cluster.node(3).deliveries.size();
-    }
-
-    @Test
-    void theOnlySenderNeedsNoRotationForEachMessage() {
-        converse(1);
-        int amongKin = deliveredWithin(100);
-        makeCorosyncOf(2);
-        assertThat(amongKin).isGreaterThan(5 * deliveredWithin(100));
-    }
-
-    @Test
-    void anotherSenderWaitsForItOnceAndThenTakesTurns() {
-        converse(1);
-        cluster.runFor(50);
-        converse(2);
-        assertThat(cluster.runUntil(() -> cluster.node(3).messages().contains("2:first"), 5))
-                .isTrue();
-        int all = deliveredWithin(100);
-        assertThat(cluster.node(3).messages().stream().filter("2:next"::equals).count())
-                .isBetween(all / 2 - 2L, all / 2 + 2L);
-    }
-
-    @Test
-    void aRingIsFormedAnewAroundATokenThatLingers() {
-        converse(1);
-        cluster.runFor(50);
-        cluster.node(2).totem().forceGather();
-        cluster.runFor(1);
-        form();
-        cluster.node(1).hook = delivery -> {};
-        cluster.runFor(50);
-        assertThat(cluster.node(3).messages()).isEqualTo(cluster.node(1).messages());
     }
 
     @Test

@@ -76,16 +76,7 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
         timers = new TimerQueue();
         timers.setNow(cluster.nowNanos());
         return new Totem(
-                id,
-                parameters,
-                storedSeq,
-                timers,
-                this,
-                RandomSource.seeded(cluster.seed * 31 + id),
-                this,
-                this,
-                this,
-                TotemPolicy.DEFAULT);
+                id, parameters, storedSeq, timers, this, RandomSource.seeded(cluster.seed * 31 + id), this, this, this);
     }
 
     Totem totem() {

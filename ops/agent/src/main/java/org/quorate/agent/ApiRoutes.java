@@ -20,7 +20,6 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.probe.NodeFactsCollector;
 import org.quorate.diagnosis.probe.Patience;
 import org.quorate.diagnosis.transport.ClusterFactsCollector;
-import org.quorate.diagnosis.transport.FactsProof;
 import org.quorate.diagnosis.transport.FactsResponse;
 import org.quorate.diagnosis.transport.LoadQuery;
 import org.quorate.host.ApiClient;
@@ -237,15 +236,12 @@ final class ApiRoutes {
     private Visibility requireAccessToFacts(Exchange exchange) throws IOException {
         Visibility visibility = authenticator.visibilityOfFacts(exchange);
         if (visibility == Visibility.NOTHING) {
-            throw notANode(exchange);
+            throw new OperationException(
+                    OperationException.Kind.NOT_LOGGED_IN,
+                    "No ticket, and " + RequestAuthenticator.source(exchange)
+                            + " is not the address of a cluster node");
         }
         return visibility;
-    }
-
-    private static OperationException notANode(Exchange exchange) {
-        return new OperationException(
-                OperationException.Kind.NOT_LOGGED_IN,
-                "No ticket, and " + RequestAuthenticator.source(exchange) + " is not the address of a cluster node");
     }
 
     private byte[][] load(Exchange exchange) throws IOException {
@@ -254,25 +250,15 @@ final class ApiRoutes {
     }
 
     private byte[][] facts(Exchange exchange) throws IOException {
-        String challenge = exchange.header(FactsProof.CHALLENGE_HEADER);
-        String wantsHealth = exchange.header(FactsResponse.HEALTH_HEADER);
-        if (requireAccessToFacts(exchange) == Visibility.HEALTH || Boolean.parseBoolean(wantsHealth)) {
-            // The doctor of release 1.0 would take the health for all the facts, and report what is missing as faults.
-            if (!challenge.isEmpty() && wantsHealth.isEmpty()) {
-                throw notANode(exchange);
-            }
+        if (requireAccessToFacts(exchange) == Visibility.HEALTH
+                || Boolean.parseBoolean(exchange.header(FactsResponse.HEALTH_HEADER))) {
             exchange.setHeader(FactsResponse.HEALTH_HEADER, "true");
             return health.enveloped("", "", false);
         }
-        byte[][] body = facts.enveloped(
+        return facts.enveloped(
                 exchange.header(FactsResponse.BUDGET_HEADER),
                 exchange.header(FactsResponse.LIMIT_HEADER),
                 Boolean.parseBoolean(exchange.header(FactsResponse.ROUTINE_HEADER)));
-        if (!challenge.isEmpty()) {
-            facts.proof(challenge, exchange.localAddress(), body)
-                    .ifPresent(proof -> exchange.setHeader(FactsProof.PROOF_HEADER, proof));
-        }
-        return body;
     }
 
     /** Returns the user of a request to the {@link ClusterApi}, which checks that user's permission itself. */

@@ -13,11 +13,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.agent.http.Exchange;
 import org.quorate.host.ApiClient;
-import org.quorate.host.Hmac;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.host.ManagedHost;
-import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.keys.RootPasswordChanges;
 import org.quorate.management.peer.ApiJson;
@@ -51,31 +49,19 @@ final class LoginHandler {
         String user = name.contains("@") ? name : name + '@' + parameters.getOrDefault("realm", "");
         String password = parameters.getOrDefault("password", "");
         String from = RequestAuthenticator.source(exchange);
-        String ticket;
-        LoginTickets tickets;
-        if (user.equals(LoginTickets.ROOT)) {
-            AtomicReference<Grant> granted = new AtomicReference<>();
-            gate.pass(exchange, user, () -> objectionToRoot(password, from, granted::set));
-            Grant grant = Objects.requireNonNull(granted.get());
-            tickets = grant.signer;
-            ticket = tickets.issuePortable(user, grant.issued);
-        } else {
-            credentials.requireAnsweringTree();
-            gate.pass(
-                    exchange,
-                    user,
-                    () -> Hmac.areEqual(user, JoinToken.userOf(password)) && JoinToken.isOpen(managedHost, user)
-                            ? null
-                            : "no such user or join token");
-            tickets = credentials.current().tickets();
-            ticket = tickets.issue(user);
-        }
+        AtomicReference<Grant> granted = new AtomicReference<>();
+        gate.pass(
+                exchange,
+                user,
+                () -> user.equals(LoginTickets.ROOT) ? objectionToRoot(password, from, granted::set) : "no such user");
+        Grant grant = Objects.requireNonNull(granted.get());
+        String ticket = grant.signer.issue(user, grant.issued);
         exchange.markAuthenticated();
         log.print("successful auth for user '" + user + "' from " + from);
         return ApiJson.object()
                 .put("username", user)
                 .put("ticket", ticket)
-                .put(ApiClient.CSRF_HEADER, tickets.csrfToken(ticket));
+                .put(ApiClient.CSRF_HEADER, grant.signer.csrfToken(ticket));
     }
 
     /** The ticket that root gets. It follows from the same state of /etc/pve as the decision, because that state may change meanwhile. */
@@ -91,7 +77,7 @@ final class LoginHandler {
         if (cluster.objectionToRoot().isPresent()) {
             return cluster.objectionToRoot().get();
         }
-        // The tickets of earlier releases needed no escaping in a form, where a plus sign means a space.
+        // A script may send its ticket without escaping, and in a form a plus sign means a space.
         LoginTickets.Login login = cluster.tickets()
                 .verify(password.replace(' ', '+'))
                 .filter(old -> old.user().equals(LoginTickets.ROOT))

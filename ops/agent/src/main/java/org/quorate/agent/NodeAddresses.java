@@ -30,14 +30,11 @@ import org.quorate.management.linux.LinuxManagedHost;
  */
 final class NodeAddresses {
     private static final Pattern ADDRESS = Pattern.compile("(?m)^\\s*ring[0-7]_addr\\s*:\\s*(\\S+)");
-    private static final Pattern NODE = Pattern.compile("(?m)^\\s*node\\s*\\{([^{}]*)");
-    private static final Pattern NAME = Pattern.compile("(?m)^\\s*name\\s*:\\s*(\\S+)");
     private static final Duration RESOLVE_EVERY = Duration.ofMinutes(1);
 
     private final Path file;
     private final TimeLimitedPveRead reading = new TimeLimitedPveRead(this::readMembers);
-    private volatile Map<String, Set<IpAddress>> ofNames = Map.of();
-    private volatile Map<String, Set<IpAddress>> ofLinks = Map.of();
+    private volatile List<IpAddress> ofNames = List.of();
     /** The addresses of each host in the file. A name keeps its earlier addresses, as it does in a running corosync. */
     private final Map<String, Set<IpAddress>> known = new HashMap<>();
 
@@ -54,16 +51,7 @@ final class NodeAddresses {
     /** Returns whether this is the address of a link or of a node's name. Any thread may call this. */
     boolean contains(InetAddress address) {
         IpAddress wanted = IpAddress.ofBytes(address.getAddress());
-        return all.stream().anyMatch(wanted::isSameAddress) || !namesAt(address).isEmpty();
-    }
-
-    /** Returns the nodes that have this address, usually one or none. Any thread may call this. */
-    List<String> namesAt(InetAddress address) {
-        IpAddress wanted = IpAddress.ofBytes(address.getAddress());
-        return Stream.concat(ofLinks.entrySet().stream(), ofNames.entrySet().stream())
-                .filter(node -> node.getValue().stream().anyMatch(wanted::isSameAddress))
-                .map(Map.Entry::getKey)
-                .toList();
+        return Stream.concat(all.stream(), ofNames.stream()).anyMatch(wanted::isSameAddress);
     }
 
     /** Reads the addresses of the nodes' names, from which they ask on Proxmox VE. They are kept while /etc/pve is not mounted. */
@@ -75,15 +63,12 @@ final class NodeAddresses {
         ofNames = ofMembers().orElse(ofNames);
     }
 
-    private static Optional<Map<String, Set<IpAddress>>> ofMembers() {
+    private static Optional<List<IpAddress>> ofMembers() {
         try {
             byte[] file = LinuxManagedHost.INSTANCE.files().read(EtcPve.MEMBERS);
-            Map<String, Set<IpAddress>> nodes = new HashMap<>();
-            Members.parseOrNone(SurrogateEscape.decode(file))
-                    .addresses()
-                    .forEach((node, address) -> nodes.put(
-                            node, Stream.ofNullable(IpAddress.parse(address)).collect(Collectors.toSet())));
-            return Optional.of(nodes);
+            return Optional.of(Members.parseOrNone(SurrogateEscape.decode(file)).addresses().values().stream()
+                    .flatMap(address -> Stream.ofNullable(IpAddress.parse(address)))
+                    .toList());
         } catch (IOException away) {
             return Optional.empty();
         }
@@ -104,9 +89,9 @@ final class NodeAddresses {
         if (text.equals(lastText) && !needsResolving()) {
             return;
         }
-        List<String> hosts = matches(ADDRESS, text);
-        boolean isWhole = isWhole(text);
-        if (isWhole) {
+        List<String> hosts =
+                ADDRESS.matcher(text).results().map(found -> found.group(1)).toList();
+        if (isWhole(text)) {
             known.keySet().retainAll(hosts);
         }
         for (String host : hosts) {
@@ -114,27 +99,10 @@ final class NodeAddresses {
             LinuxManagedHost.INSTANCE.resolve(host).ifPresent(addresses::add);
         }
         all = known.values().stream().flatMap(Set::stream).collect(Collectors.toUnmodifiableSet());
-        Map<String, Set<IpAddress>> nodes = new HashMap<>(isWhole ? Map.of() : ofLinks);
-        for (String section : matches(NODE, text)) {
-            List<String> own = matches(ADDRESS, section);
-            // corosync names a node without a name by its first address.
-            Stream.concat(matches(NAME, section).stream(), own.stream())
-                    .findFirst()
-                    .ifPresent(name -> nodes.put(
-                            name,
-                            own.stream()
-                                    .flatMap(host -> known.getOrDefault(host, Set.of()).stream())
-                                    .collect(Collectors.toSet())));
-        }
-        ofLinks = nodes;
         hasNames = hosts.stream().anyMatch(host -> IpAddress.parse(host) == null);
         hasUnresolved = known.containsValue(Set.of());
         lastText = text;
         resolvedNanos = System.nanoTime();
-    }
-
-    private static List<String> matches(Pattern pattern, String text) {
-        return pattern.matcher(text).results().map(found -> found.group(1)).toList();
     }
 
     private boolean isWhole(String text) {

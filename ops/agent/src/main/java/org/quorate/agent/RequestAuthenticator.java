@@ -13,7 +13,6 @@ import org.quorate.base.IpAddress;
 import org.quorate.host.ApiClient;
 import org.quorate.host.ApiSettings;
 import org.quorate.host.PeerProof;
-import org.quorate.host.ProvingNodes;
 import org.quorate.management.OperationException;
 import org.quorate.management.access.ApiTokens;
 import org.quorate.management.api.ClusterApi;
@@ -22,7 +21,6 @@ import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.LoginTickets;
-import org.quorate.management.keys.ProvingNodeList;
 
 /** Authenticates a request, and decides whether its sender may view the cluster. */
 final class RequestAuthenticator {
@@ -150,31 +148,19 @@ final class RequestAuthenticator {
     }
 
     /**
-     * Returns how much of this node's facts the sender may see. Any user of a node can send from its address, so that counts only while the
-     * node may run release 1.0, whose doctor sends no credentials.
+     * Returns how much of this node's facts the sender may see. Any user of a node can send from its address, so that earns no more than
+     * the health.
      */
     Visibility visibilityOfFacts(Exchange exchange) throws IOException {
         InetAddress from = exchange.remoteAddress();
         if (peers.verify(exchange)
-                        .filter(peer ->
-                                peer.kind() == PeerProof.Kind.AUTHKEY || peer.kind() == PeerProof.Kind.TICKET_KEY)
-                        .isPresent()
-                || isOfOldNode(from)) {
+                .filter(peer -> peer.kind() == PeerProof.Kind.AUTHKEY || peer.kind() == PeerProof.Kind.TICKET_KEY)
+                .isPresent()) {
             return Visibility.EVERYTHING;
         }
         Visibility visibility = visibility(ApiSettings.Page.DASHBOARD, exchange);
         return visibility == Visibility.NOTHING && (from.isLoopbackAddress() || nodes.contains(from))
                 ? Visibility.HEALTH
                 : visibility;
-    }
-
-    private boolean isOfOldNode(InetAddress address) throws IOException {
-        for (String node : nodes.namesAt(address)) {
-            if (!ProvingNodes.hostNameOf(node).equals(managedHost.name())
-                    && !new ProvingNodeList(managedHost).copyLists(node)) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -10,11 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.diagnosis.fact.DiskFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
-import org.quorate.diagnosis.transport.FactsProof;
 import org.quorate.diagnosis.transport.FactsResponse;
 import org.quorate.host.ApiSettings;
 import org.quorate.host.PeerProof;
-import org.quorate.host.ProvingNodes;
 
 /** What the facts and the metrics show without a login. The other node is n2. */
 class AnonymousClientTest {
@@ -86,9 +84,7 @@ class AnonymousClientTest {
     }
 
     @Test
-    void theAddressOfANodeCountsOnlyUntilThatNodeProvesItself() throws IOException {
-        assertEverything(get(FACTS, OTHER_NODE));
-        service.put(ProvingNodes.LOCAL_COPY.toString(), "n1\nn2\n");
+    void theAddressOfANodeGetsTheFactsOnlyWithAProof() throws IOException {
         assertHealthOnly(get(FACTS, OTHER_NODE));
 
         String authkey = "a".repeat(128);
@@ -102,18 +98,15 @@ class AnonymousClientTest {
 
     @Test
     void aNodeThatAsksForAnAnonymousViewerStartsNoPreflightEither() throws IOException {
+        String authkey = "a".repeat(128);
+        service.put("/etc/corosync/authkey", authkey);
         FakeExchange request = get(FACTS, OTHER_NODE)
                 .with(FactsResponse.HEALTH_HEADER, "true")
-                .with(FactsProof.CHALLENGE_HEADER, "any");
+                .with(PeerProof.KIND_HEADER, PeerProof.Kind.AUTHKEY.word())
+                .with(
+                        PeerProof.CLIENT_HEADER,
+                        PeerProof.ofClient(authkey.getBytes(UTF_8), FakeExchange.CHANNEL_BINDING));
         assertHealthOnly(request);
         assertThat(request.responseHeader(FactsResponse.HEALTH_HEADER)).isEqualTo("true");
-    }
-
-    @Test
-    void theDoctorOfAnOldReleaseGetsAllFactsOrNone() throws IOException {
-        assertEverything(get(FACTS, OTHER_NODE).with(FactsProof.CHALLENGE_HEADER, "any"));
-        assertThat(service.send(get(FACTS, FakeService.STRANGER).with(FactsProof.CHALLENGE_HEADER, "any"))
-                        .status())
-                .isEqualTo(401);
     }
 }

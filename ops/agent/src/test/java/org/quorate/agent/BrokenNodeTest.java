@@ -83,7 +83,7 @@ class BrokenNodeTest {
         FakeService service = new FakeService(directory);
         Files.delete(service.below(ClusterCertificates.TICKET_KEY));
         LoginTickets tickets = new ClusterCredentials(service.host).current().tickets();
-        String ticket = tickets.issuePortable(LoginTickets.ROOT, service.instant());
+        String ticket = tickets.issue(LoginTickets.ROOT, service.instant());
         assertThat(tickets.user(ticket)).contains(LoginTickets.ROOT);
         assertThat(new ClusterCredentials(service.host).current().tickets().user(ticket))
                 .isEmpty();

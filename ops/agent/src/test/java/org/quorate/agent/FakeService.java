@@ -132,7 +132,7 @@ final class FakeService implements HostClock, RootAccount {
     }
 
     FakeExchange asRoot(String line, String body) throws IOException {
-        String ticket = tickets().issue(LoginTickets.ROOT);
+        String ticket = tickets().issue(LoginTickets.ROOT, instant());
         return send(request(line, body)
                 .with("Cookie", ApiClient.COOKIE + '=' + ticket)
                 .with(ApiClient.CSRF_HEADER, tickets().csrfToken(ticket)));

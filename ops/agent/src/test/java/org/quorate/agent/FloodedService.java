@@ -41,7 +41,7 @@ final class FloodedService {
                 bug -> Runtime.getRuntime().halt(2))) {
             int port = server.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                     .getPort();
-            System.out.println(port + " " + service.tickets().issue(LoginTickets.ROOT));
+            System.out.println(port + " " + service.tickets().issue(LoginTickets.ROOT, service.instant()));
             System.in.transferTo(OutputStream.nullOutputStream());
         }
     }

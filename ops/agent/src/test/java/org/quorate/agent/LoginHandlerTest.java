@@ -59,7 +59,7 @@ class LoginHandlerTest {
         assertThat(service.nanoTime()).isEqualTo(2 * LoginQueue.PENALTY.toNanos());
         assertThat(service.log)
                 .containsExactly(
-                        "authentication failure; rhost=192.0.2.9 user=root@pam?rhost?10.0.0.1? msg=no such user or join token",
+                        "authentication failure; rhost=192.0.2.9 user=root@pam?rhost?10.0.0.1? msg=no such user",
                         "authentication failure; rhost=192.0.2.9 user=root@pam msg=Authentication failure");
     }
 

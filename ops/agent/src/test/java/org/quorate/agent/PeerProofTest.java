@@ -87,8 +87,8 @@ class PeerProofTest {
                 .getPort();
     }
 
-    /** Answers as release 1.0 does, which does not know the request for a proof. */
-    private void answerAsOldRelease(Exchange exchange) throws IOException {
+    /** Answers as pveproxy does, which does not know the request for a proof. */
+    private void answerWithoutProof(Exchange exchange) throws IOException {
         overheard.add(exchange.path() + ' ' + exchange.header(PeerProof.CLIENT_HEADER));
         exchange.send(404);
     }
@@ -103,7 +103,7 @@ class PeerProofTest {
     }
 
     private PeerConnection connect(int at, PeerClient.Key... keys) throws IOException {
-        return connect(new PeerClient.Peer("n1.example", List.of(HOST), false), List.of(at), keys);
+        return connect(new PeerClient.Peer("n1.example", List.of(HOST)), List.of(at), keys);
     }
 
     private int status(PeerClient.Key key, String path) throws IOException {
@@ -212,7 +212,7 @@ class PeerProofTest {
             });
             for (String name : List.of("n2", "n1")) {
                 try (PeerConnection connection = connect(
-                        new PeerClient.Peer(name, List.of("127.0.0.2"), false),
+                        new PeerClient.Peer(name, List.of("127.0.0.2")),
                         List.of(relay.getLocalPort()),
                         key(Kind.AUTHKEY, AUTHKEY))) {
                     assertThat(connection.isProven()).isEqualTo(name.equals("n1"));
@@ -230,11 +230,9 @@ class PeerProofTest {
 
     @Test
     void anImpostorOnTheLikeliestPortDoesNotHideTheServiceAndIsSentNothing() throws IOException {
-        int impostor = serve(this::answerAsOldRelease);
+        int impostor = serve(this::answerWithoutProof);
         try (PeerConnection connection = connect(
-                new PeerClient.Peer("n1", List.of(HOST), false),
-                List.of(impostor, port),
-                key(Kind.TICKET_KEY, ticketKey))) {
+                new PeerClient.Peer("n1", List.of(HOST)), List.of(impostor, port), key(Kind.TICKET_KEY, ticketKey))) {
             assertThat(connection.isProven()).isTrue();
         }
         assertThat(overheard).containsExactly("/peer ");
@@ -249,14 +247,14 @@ class PeerProofTest {
             } catch (InterruptedException stop) {
                 throw new IOException(stop);
             }
-            answerAsOldRelease(exchange);
+            answerWithoutProof(exchange);
         });
         int fast = serve(exchange -> {
-            answerAsOldRelease(exchange);
+            answerWithoutProof(exchange);
             overtaken.countDown();
         });
-        try (PeerConnection connection = connect(
-                new PeerClient.Peer("n1", List.of(HOST), true), List.of(slow, fast), key(Kind.AUTHKEY, AUTHKEY))) {
+        try (PeerConnection connection =
+                connect(new PeerClient.Peer("n1", List.of(HOST)), List.of(slow, fast), key(Kind.AUTHKEY, AUTHKEY))) {
             assertThat(connection.endpoint().port()).isEqualTo(slow);
             assertThat(connection
                             .send("GET", "/version", Map.of(), Map.of(), LIMITS)
@@ -269,7 +267,7 @@ class PeerProofTest {
     @Test
     void aPortThatStallsDelaysOnlyTheSearchThatHasNoOther() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.ofLiteral(HOST))) {
-            PeerClient.Peer peer = new PeerClient.Peer("n1", List.of(HOST), false);
+            PeerClient.Peer peer = new PeerClient.Peer("n1", List.of(HOST));
             try (PeerConnection connection =
                     connect(peer, List.of(silent.getLocalPort(), port), key(Kind.AUTHKEY, AUTHKEY))) {
                 assertThat(connection.isProven()).isTrue();

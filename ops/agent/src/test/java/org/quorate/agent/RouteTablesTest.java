@@ -66,11 +66,11 @@ class RouteTablesTest {
         LoginTickets tickets = service.tickets();
         String ticket = switch (caller) {
             case ANONYMOUS, TOKEN, HA_TOKEN -> "";
-            case FORGED -> tickets.issue(INVITED).replace(INVITED, LoginTickets.ROOT);
-            case EXPIRED_INVITATION -> tickets.issue(JoinToken.userOf("gone"));
-            case INVITED -> tickets.issue(INVITED);
-            case USER_WITHOUT_ROLE -> tickets.issue("ann@pve");
-            case NO_CSRF, ROOT -> tickets.issue(LoginTickets.ROOT);
+            case FORGED -> tickets.issue(INVITED, service.instant()).replace(INVITED, LoginTickets.ROOT);
+            case EXPIRED_INVITATION -> tickets.issue(JoinToken.userOf("gone"), service.instant());
+            case INVITED -> tickets.issue(INVITED, service.instant());
+            case USER_WITHOUT_ROLE -> tickets.issue("ann@pve", service.instant());
+            case NO_CSRF, ROOT -> tickets.issue(LoginTickets.ROOT, service.instant());
         };
         if (caller == Caller.TOKEN) {
             exchange.with("Authorization", "PVEAPIToken=root@pam!watch=1234");

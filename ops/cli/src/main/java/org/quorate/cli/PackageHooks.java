@@ -4,13 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToIntFunction;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.ha.HaTarget;
 import org.quorate.ha.HaException;
-import org.quorate.ha.config.Rule;
-import org.quorate.ha.config.SectionBlock;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.spi.ClusterFileSystem;
@@ -41,15 +37,10 @@ record PackageHooks(ClusterFileSystem files) {
                 at(Path.of(words.getLast())).leaseObstacle().ifPresent(System.out::println);
                 return ExitCode.OK;
             }
-            if (words.size() == 2 && words.getFirst().equals("convert-negative-rules")) {
-                return at(Path.of(words.getLast())).convertNegativeRules(HaTarget::runHere);
-            }
         } catch (IOException | HaException e) {
             throw new CommandFailure(String.valueOf(e.getMessage()));
         }
-        throw new CommandFailure(
-                ExitCode.USAGE,
-                COMMAND + " takes can-be-spared, lease-obstacle DIRECTORY or convert-negative-rules DIRECTORY");
+        throw new CommandFailure(ExitCode.USAGE, COMMAND + " takes can-be-spared or lease-obstacle DIRECTORY");
     }
 
     static PackageHooks at(Path mount) {
@@ -86,35 +77,6 @@ record PackageHooks(ClusterFileSystem files) {
         return before.isInQuorateCluster() && members().isInQuorateCluster()
                 ? Optional.empty()
                 : Optional.of("this node has no quorum, and cannot know which nodes have a lease");
-    }
-
-    /**
-     * Replaces each negative node rule with the positive rule that means the same on the present nodes, and fails if one may be left. The
-     * master of an older release skips the key {@code affinity}, and so would move services onto the nodes that they must avoid.
-     */
-    int convertNegativeRules(ToIntFunction<List<String>> haManager) throws IOException {
-        List<String> nodes = members().nodes().stream().map(Members.Node::name).toList();
-        int status = ExitCode.OK;
-        for (SectionBlock block : read(SectionFormat.RULES).blocks()) {
-            if (block.condition() != SectionBlock.Condition.INTACT) {
-                if (block.text().contains("negative")) {
-                    System.err.println("The HA rule at line " + block.line() + " is damaged, and was not converted.");
-                    status = ExitCode.ERROR;
-                }
-            } else if (Rule.of(block.sections().getFirst()) instanceof Rule.NodeAffinity rule && !rule.positive()) {
-                String others =
-                        String.join(",", nodes.stream().filter(rule::prefers).toList());
-                List<String> change =
-                        List.of("rules", "set", "node-affinity", rule.id(), "--nodes", others, "--delete", "affinity");
-                if (haManager.applyAsInt(change) == ExitCode.OK) {
-                    System.out.println("The negative HA rule '" + rule.id() + "' is now a positive rule for " + others
-                            + ", which older releases understand.");
-                } else {
-                    status = ExitCode.ERROR;
-                }
-            }
-        }
-        return status;
     }
 
     private Members members() throws IOException {

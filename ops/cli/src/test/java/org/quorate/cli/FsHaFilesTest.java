@@ -23,7 +23,6 @@ final class FsHaFilesTest {
             "ha/crm_commands",
             "ha/confirmed_off",
             "ha/shutdown",
-            "ha/downgrade",
             "nodes/a/lrm_status",
             "priv/proving-nodes/a",
             "priv/off-nodes/a",

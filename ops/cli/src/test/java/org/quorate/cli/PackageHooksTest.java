@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -24,26 +23,11 @@ class PackageHooksTest {
             }
             """;
     private static final String LEASED = "{\"quorate\":{\"guard\":\"leased\",\"lease\":{}}}";
-    private static final String RULES = """
-            resource-affinity: apart
-                resources vm:100,vm:101
-                affinity negative
-
-            node-affinity: home
-                resources vm:100
-                nodes here
-
-            node-affinity: off
-                resources vm:101
-                nodes absent2,gone
-                affinity negative
-            """;
 
     @RegisterExtension
     final CapturedConsole console = new CapturedConsole();
 
     private final Path pve;
-    private final List<String> changes = new ArrayList<>();
 
     PackageHooksTest(@TempDir Path pve) throws IOException {
         this.pve = pve;
@@ -61,13 +45,6 @@ class PackageHooksTest {
         assertThat(Main.execute("package-hook", "lease-obstacle", pve.toString()))
                 .isEqualTo(status);
         return console.out();
-    }
-
-    private int convert(int statusOfHaManager) throws IOException {
-        return PackageHooks.at(pve).convertNegativeRules(words -> {
-            changes.add(String.join(" ", words));
-            return statusOfHaManager;
-        });
     }
 
     @Test
@@ -100,25 +77,6 @@ class PackageHooksTest {
 
         Files.delete(pve.resolve("local"));
         assertThat(leaseObstacle(1)).isEmpty();
-    }
-
-    @Test
-    void onlyNegativeNodeRulesGetTheOtherNodes() throws IOException {
-        write("ha/rules.cfg", RULES);
-        assertThat(convert(0)).isZero();
-        assertThat(changes).containsExactly("rules set node-affinity off --nodes here,absent --delete affinity");
-        assertThat(console.out()).contains("'off' is now a positive rule for here,absent");
-    }
-
-    @Test
-    void aNegativeRuleThatIsLeftIsAFailure() throws IOException {
-        write("ha/rules.cfg", RULES);
-        assertThat(convert(255)).isOne();
-
-        write("ha/rules.cfg", RULES + "    strict perhaps\n");
-        assertThat(convert(0)).isOne();
-        assertThat(console.out()).isEmpty();
-        assertThat(console.err()).contains("line 13 is damaged");
     }
 
     @Test

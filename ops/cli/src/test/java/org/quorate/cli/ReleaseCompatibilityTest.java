@@ -34,19 +34,16 @@ import org.quorate.services.report.QuorumFlag;
 import org.quorate.services.report.VoteSummary;
 
 /**
- * Tests tools and daemons of different releases against each other, using the responses of a node of
- * commit 1f2e2ac in a ring of three.
+ * Tests the control protocol against the responses that a node in a ring of three gave in its first version.
  */
 final class ReleaseCompatibilityTest {
-    private static final Path FIRST_RELEASE = Path.of("src/test/resources/org/quorate/cli/1f2e2ac");
+    private static final Path RECORDED = Path.of("src/test/resources/org/quorate/cli/control/version-1.txt");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Returns the recorded response for each request. */
     private static Map<JsonNode, ObjectNode> recorded() throws IOException {
         Map<JsonNode, ObjectNode> answers = new LinkedHashMap<>();
-        for (var lines =
-                        Files.readAllLines(FIRST_RELEASE.resolve("control.txt")).iterator();
-                lines.hasNext(); ) {
+        for (var lines = Files.readAllLines(RECORDED).iterator(); lines.hasNext(); ) {
             answers.put(JSON.readTree(lines.next()), (ObjectNode) JSON.readTree(lines.next()));
         }
         return answers;

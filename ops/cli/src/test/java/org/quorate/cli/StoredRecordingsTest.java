@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.base.wire.Endian;
+import org.quorate.engine.recording.Recording;
 
 /** Tests {@code quorate replay} on recordings of every layout. Each lies in a folder named after the commit that wrote it. */
 final class StoredRecordingsTest {
@@ -23,51 +24,62 @@ final class StoredRecordingsTest {
     @RegisterExtension
     private final CapturedConsole console = new CapturedConsole();
 
-    /** If the file of the current layout fails, the ring's behavior has changed, and needs a new number. */
     @ParameterizedTest(name = "layout {0}: {1}")
     @CsvSource({
-        "2, 1f2e2ac/node.rec, all 1460 inputs",
+        "2, 1f2e2ac/node.rec, #1459",
         "3, e3458d7/lingering-token.rec, A new membership",
         "3, e3458d7/icmp-eviction.rec, node 3 is gone: its machine refuses packets",
+        "4, dea5c75d/late-link-down.rec, QuorumChanged",
+        "5, 99ffead0/dropped-joins.rec, QuorumChanged",
+        "6, a8f54a5c/unanswered-pings.rec, QuorumChanged",
+        "7, cc0ed44c/second-commit.rec, QuorumChanged",
+        "8, 318791b3/two-writers.rec, QuorumChanged",
         "9, 2fd675ec/reload.rec, reload",
         "9, 5ef074ef/writes-and-crash.rec, Members left: 3",
+        "A, edc0d495/multicast-acks.rec, QuorumChanged",
+        "B, 9ccd5b73/writes-and-crash.rec, QuorumChanged",
         "2.12, 2c45e39f/writes-and-crash.rec, Members left: 3",
         "2.13, 957c6695/replayed-packets.rec, Members joined: 3 left: 3",
         "2.14, a936d772/tie-breaker.rec, Members left: 1",
         "2.15, e610bb74/extra-information.rec, discarded unknown message 4 for service 5"
     })
-    void theLayoutOfAReleaseReplaysBitForBit(String layout, String name, String event) {
+    void anEarlierLayoutShowsAllItsInputs(String layout, String name, String event) throws Exception {
         Path file = STORED.resolve(name);
         assertThat(file).content(ISO_8859_1).startsWith("quorate recording " + layout + "\n");
-        assertThat(Main.execute("replay", file.toString(), "--step")).isZero();
-        assertThat(console.out()).contains(event, "identical outputs: all");
-    }
 
-    @ParameterizedTest(name = "layout {0}")
-    @CsvSource({
-        "4, dea5c75d/late-link-down.rec",
-        "5, 99ffead0/dropped-joins.rec",
-        "6, a8f54a5c/unanswered-pings.rec",
-        "7, cc0ed44c/second-commit.rec",
-        "8, 318791b3/two-writers.rec",
-        "A, edc0d495/multicast-acks.rec",
-        "B, 9ccd5b73/writes-and-crash.rec"
-    })
-    void theLayoutOfADevelopmentBuildIsShown(String layout, String name) {
-        assertThat(Main.execute("replay", STORED.resolve(name).toString(), "--step"))
-                .isEqualTo(100);
-        assertThat(console.out())
-                .contains("#0 ", "notice: A new membership", "QuorumChanged")
-                .contains("Not replayed: a development build wrote this recording (layout " + layout + ")");
+        assertThat(Main.execute("replay", file.toString(), "--step")).isEqualTo(100);
+
+        assertThat(console.out()
+                        .lines()
+                        .filter(line -> line.matches("#\\d+ .*"))
+                        .count())
+                .isEqualTo(Recording.read(Files.readAllBytes(file)).inputs());
+        assertThat(console.out()).contains(event, "(layout " + layout + "), and this one may decide differently");
         assertThat(console.err()).isEmpty();
     }
 
+    /**
+     * This run touches nothing in which the behaviors since its own differ. If the test fails, the ring's behavior has changed, and needs a
+     * new number and a recording of its own.
+     */
+    @Test
+    void theCurrentLayoutReplaysBitForBit(@TempDir Path directory) throws IOException {
+        assertThat(Main.execute("replay", withLayout("2.16", directory).toString(), "--step"))
+                .isZero();
+        assertThat(console.out()).contains("Members left: 3", "identical outputs: all");
+    }
+
+    private static Path withLayout(String layout, Path directory) throws IOException {
+        String file = Files.readString(STORED.resolve("2c45e39f/writes-and-crash.rec"), ISO_8859_1);
+        return Files.writeString(directory.resolve("other.rec"), file.replaceFirst("2\\.12", layout), ISO_8859_1);
+    }
+
     @ParameterizedTest
-    @CsvSource({"5ef074ef/writes-and-crash.rec, 0, identical", "edc0d495/multicast-acks.rec, 100, not_run"})
-    void aCopyWithoutPayloadsKeepsItsLayout(String name, int status, String outcome, @TempDir Path directory)
+    @CsvSource({"2.16, 0, identical", "2.12, 100, not_run"})
+    void aCopyWithoutPayloadsKeepsItsLayout(String layout, int status, String outcome, @TempDir Path directory)
             throws IOException {
         String copy = directory.resolve("copy.rec").toString();
-        assertThat(Main.execute("replay", STORED.resolve(name).toString(), "--without-payloads", copy))
+        assertThat(Main.execute("replay", withLayout(layout, directory).toString(), "--without-payloads", copy))
                 .isEqualTo(status);
         console.clear();
 
@@ -80,13 +92,11 @@ final class StoredRecordingsTest {
 
     @Test
     void aLaterBehaviorInAKnownFormatIsShown(@TempDir Path directory) throws IOException {
-        String later = Files.readString(STORED.resolve("2fd675ec/reload.rec"), ISO_8859_1)
-                .replaceFirst("9\n", "2.120\n");
-        Path file = Files.writeString(directory.resolve("later.rec"), later, ISO_8859_1);
+        Path file = withLayout("2.120", directory);
 
         assertThat(Main.execute("replay", file.toString(), "--step")).isEqualTo(100);
         assertThat(console.out())
-                .contains("notice: A new membership", "a later version wrote this recording (layout 2.120)");
+                .contains("notice: A new membership", "another version wrote this recording (layout 2.120)");
     }
 
     /** Layout 1 is layout 2 without the first byte of the first block, which says whether the file has payloads. */
@@ -107,8 +117,9 @@ final class StoredRecordingsTest {
 
         assertThat(Main.execute(
                         "replay",
-                        Files.write(directory.resolve("first.rec"), first).toString()))
-                .isZero();
-        assertThat(console.out()).contains("identical outputs: all 1460 inputs").doesNotContain("replaced with zeros");
+                        Files.write(directory.resolve("first.rec"), first).toString(),
+                        "--step"))
+                .isEqualTo(100);
+        assertThat(console.out()).contains("#1459 ").doesNotContain("replaced with zeros");
     }
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.IpAddress;
 import org.quorate.posix.net.NameResolver;
 
 /**
@@ -41,26 +42,22 @@ public final class PeerClient {
      *
      * @param name its name in corosync.conf; empty to accept any node of the cluster
      * @param addresses numeric addresses or host names, the likeliest first
-     * @param mayBeOld whether it is missing from the {@link ProvingNodes}, so that the search may end at a server without a proof
      */
-    public record Peer(String name, List<String> addresses, boolean mayBeOld) {
-        /** Returns a member of the cluster, as this machine's copy of the {@link ProvingNodes} knows it. */
-        public static Peer member(String name, List<String> addresses) {
-            return new Peer(name, addresses, !ProvingNodes.lists(name));
+    public record Peer(String name, List<String> addresses) {
+        /** Returns the name by which a node of corosync.conf knows itself, which has no domain. */
+        public static String hostNameOf(String listed) {
+            return IpAddress.parse(listed) == null ? HostName.withoutDomain(listed) : listed;
         }
 
         /**
-         * Refuses a listed node that has given no proof. While its quorate-api is stopped, any of its users can listen on the port and
-         * pretend to be an old release.
+         * Refuses a node that has given no proof. While its quorate-api is stopped, any of its users can listen on the port.
          *
          * @param key names the secret for the operator
          */
         public void requireProof(boolean isProven, String key) throws IOException {
-            if (!isProven && !mayBeOld) {
+            if (!isProven) {
                 throw new IOException("the program that answers for " + name + " has not proven that it has " + key
-                        + "; check that quorate-api runs there, and is enabled in " + ApiSettings.FILE
-                        + ". If that node now runs a release before 1.1, delete "
-                        + ProvingNodes.DIRECTORY.resolve(ProvingNodes.hostNameOf(name)));
+                        + "; check that quorate-api runs there, and is enabled in " + ApiSettings.FILE);
             }
         }
     }
@@ -139,14 +136,9 @@ public final class PeerClient {
                 .toList();
         PeerConnection found = new Search(peer, endpoints, keys, deadline).run();
         if (found.isProven()) {
-            remember(peer, found.endpoint());
+            remembered.put(peer.name, found.endpoint());
         }
         return found;
-    }
-
-    /** Makes the next search for a node begin at this endpoint. */
-    public void remember(Peer peer, Endpoint endpoint) {
-        remembered.put(peer.name, endpoint);
     }
 
     /** Loads the classes of TLS without using the network. */
@@ -199,7 +191,7 @@ public final class PeerClient {
                 if (outcome != null) {
                     outcomes.add(outcome);
                     Optional<PeerConnection> found =
-                            connections().filter(this::endsSearch).findFirst();
+                            connections().filter(PeerConnection::isProven).findFirst();
                     if (found.isPresent()) {
                         return found.get();
                     }
@@ -229,16 +221,6 @@ public final class PeerClient {
                     .sorted(Comparator.comparingInt(outcome -> endpoints.indexOf(outcome.endpoint)))
                     .map(Outcome::connection)
                     .filter(Objects::nonNull);
-        }
-
-        /** A server without a proof must wait for the likelier ports. Otherwise an impostor on a free port would win by being faster. */
-        private boolean endsSearch(PeerConnection connection) {
-            return connection.isProven()
-                    || (peer.mayBeOld
-                            && connection.isQuorateApi()
-                            && endpoints.stream()
-                                    .takeWhile(each -> each.port != connection.endpoint().port)
-                                    .allMatch(this::hasEnded));
         }
 
         private IOException failure() {

@@ -87,7 +87,7 @@ public final class PeerConnection implements Closeable {
         String address = headers.getOrDefault(PeerProof.ADDRESS_HEADER, "");
         String expected = PeerProof.ofServer(secret, binding, address, name);
         return (node.isEmpty()
-                        || name.equals(URLEncoder.encode(ProvingNodes.hostNameOf(node), UTF_8))
+                        || name.equals(URLEncoder.encode(PeerClient.Peer.hostNameOf(node), UTF_8))
                         || address.equals(PeerProof.address(plain.getInetAddress())))
                 && Stream.of(headers.getOrDefault(PeerProof.SERVER_HEADER, "").split(" "))
                         .anyMatch(shown -> Hmac.areEqual(expected, shown));

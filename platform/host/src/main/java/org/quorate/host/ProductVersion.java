@@ -14,7 +14,7 @@ public final class ProductVersion {
     private ProductVersion() {}
 
     /**
-     * Returns the version with its commit, such as {@code 1.0.0+g1a2b3c4d5e}. A JVM that was not started by the launcher
+     * Returns the version with its commit, such as {@code 1.2.0+g1a2b3c4d5e}. A JVM that was not started by the launcher
      * reports the Maven version on the module path, and {@code unknown} on the class path.
      */
     public static String current() {

@@ -72,22 +72,6 @@ public final class WatchdogSelector {
         return armed.isPresent() ? armed : first(_ -> true, opener);
     }
 
-    /**
-     * Chooses a device that is armed already, unless it would not reset the machine. {@link #select} then passes it over.
-     *
-     * @throws IOException if sysfs cannot be read
-     */
-    public boolean keep(Path armed) throws IOException {
-        Device device = inventory.devices().stream()
-                .filter(each -> each.path().equals(armed))
-                .findFirst()
-                .orElse(new Device(armed, "", true, false));
-        tried.add(armed);
-        boolean isReliable = isReliable(device);
-        chosen = isReliable ? device.toString() : "";
-        return isReliable;
-    }
-
     /** Returns whether {@link #select} can be expected to find a device. This loads and opens nothing. */
     boolean forecast() throws IOException {
         for (Device device : inventory.devices()) {

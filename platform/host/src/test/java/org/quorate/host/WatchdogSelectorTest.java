@@ -122,17 +122,4 @@ class WatchdogSelectorTest {
         assertThat(choose("softdog")).isEqualTo(new WatchdogChoice("/dev/watchdog", List.of()));
         assertThat(kernel.loaded).isEmpty();
     }
-
-    @Test
-    void anInheritedDeviceIsReplacedOnlyIfItIsUnreliable() throws IOException {
-        kernel.load("iTCO_wdt");
-        assertThat(new WatchdogSelector(kernel.inventory(), "softdog").keep(WatchdogAvailability.DEVICE))
-                .isTrue();
-
-        kernel.write("sys/class/dmi/id/sys_vendor", "QEMU");
-        WatchdogSelector selector = new WatchdogSelector(kernel.inventory(), "");
-        assertThat(selector.keep(WatchdogAvailability.DEVICE)).isFalse();
-        assertThat(selector.select(this::open)).contains(Path.of("/dev/watchdog1"));
-        assertThat(selector.choice().refusals()).hasSize(1);
-    }
 }

@@ -155,26 +155,6 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyAReplayCanBehaveLikeAnEarlierRelease() {
-        String legacy = "org.quorate.engine.recording.legacy";
-        check(classes()
-                .that()
-                .resideInAPackage(legacy)
-                .should()
-                .onlyHaveDependentClassesThat(in(legacy).or(JavaClass.Predicates.simpleName("ReplayedNode")))
-                .because("some of the earlier behavior is unsafe"));
-        check(classes()
-                .that()
-                .areAssignableTo(describe(
-                        "a policy of the ring", type -> type.getSimpleName().matches("(Knet|Totem)Policy")))
-                .and()
-                .resideOutsideOfPackage(legacy)
-                .should()
-                .haveNameMatching(".*\\.(Knet|Totem|Node)Policy(\\$1)?")
-                .because("a running node has only the default policy"));
-    }
-
-    @Test
     void nativeCallsLiveInOneModule() {
         check(noClasses()
                 .that()

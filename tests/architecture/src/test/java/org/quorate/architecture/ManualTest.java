@@ -16,11 +16,9 @@ import org.junit.jupiter.api.Test;
 class ManualTest {
     private static final int MAX_OPERATING_WORDS = 26_000;
 
-    /** The builds before 1.0.0, unlike the dashboard's preview of an action. */
-    private static final Pattern PREVIEW_BUILD = Pattern.compile(
-            "(?i)\\bpreviews?\\s+[123]\\b|\\b(the|three)\\s+previews\\b|\\b(runs?|from|to|of)\\s+(a|any)\\s+preview\\b");
-
-    private static final Pattern LINK_TO_PREVIEWS = Pattern.compile("\\[[^]]*]\\([a-z/]*previews\\.md\\)");
+    /** The releases and builds before 1.1.0, unlike the dashboard's preview of an action. */
+    private static final Pattern OLD_BUILD = Pattern.compile(
+            "(?i)\\bpreviews?\\s+[123]\\b|\\b(the|three)\\s+previews\\b|\\brelease\\s+1\\.0\\b|(?<![\\d.])1\\.0\\.0\\b");
 
     private final Map<String, String> pages = new TreeMap<>();
 
@@ -45,13 +43,11 @@ class ManualTest {
     }
 
     @Test
-    void onlyTheirOwnPageDescribesThePreviews() {
+    void onlyTheChangelogNamesOldBuilds() {
         assertThat(pages.entrySet())
-                .filteredOn(page -> PREVIEW_BUILD
-                        .matcher(LINK_TO_PREVIEWS.matcher(page.getValue()).replaceAll(""))
-                        .find())
+                .filteredOn(page -> OLD_BUILD.matcher(page.getValue()).find())
                 .extracting(Map.Entry::getKey)
-                .containsExactly("docs/reference/previews.md");
+                .containsExactly("CHANGELOG.md");
     }
 
     @Test

@@ -143,11 +143,7 @@ final class MachinePool implements AutoCloseable {
 
     /** Returns the package of an earlier commit of this repository. */
     static Path packageOf(String commit) {
-        return packageOf(commit, "quorate");
-    }
-
-    static Path packageOf(String commit, String name) {
-        return Path.of(script("src/main/sh/make-old-package", commit, name).strip());
+        return Path.of(script("src/main/sh/make-old-package", commit, "quorate").strip());
     }
 
     private static String script(String... words) {

@@ -1,7 +1,5 @@
 package org.quorate.system;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,15 +18,6 @@ public final class QuorateBuild {
     /** @param launcher the program {@code quorate} of a source tree or an installation */
     public static QuorateBuild launchedBy(Path launcher) {
         return new QuorateBuild(launcher);
-    }
-
-    /** Unpacks the package of an earlier commit into the work directory. It runs there without its AOT caches. */
-    public static QuorateBuild ofCommit(String commit) throws IOException {
-        Path root = Files.createDirectories(Cluster.workDirectory().resolve("release-" + commit));
-        ExternalCommand.of(
-                        "dpkg-deb", "--extract", MachinePool.packageOf(commit).toString(), root.toString())
-                .output();
-        return launchedBy(root.resolve("usr/lib/quorate/quorate"));
     }
 
     /** @param withFiles whether the arguments, which the caller appends, include {@code --clusterfs} */

@@ -185,7 +185,7 @@ class AccessTableTest extends BootedMachinesTestBase {
     /** www-data on the second node takes the place of the stopped service, and waits for whatever root on the first node sends. */
     private boolean wwwDataPassesForANode() throws IOException {
         one.output("quorate alerts add page --command /bin/cat");
-        one.await("grep -x " + two + " /var/lib/quorate/proving-nodes");
+        one.await("test -e /etc/pve/priv/proving-nodes/" + two);
         String invitation = two.output("pvecm invite").strip();
         try (Impostor impostor = new Impostor(room, two)) {
             String printed = Stream.of(

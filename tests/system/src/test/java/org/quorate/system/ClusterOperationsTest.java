@@ -327,18 +327,9 @@ class ClusterOperationsTest extends LiveDoctorDrillSteps {
 
     @Test
     @MachineTestStep(from = "twoNodes", to = "threeNodes")
-    @Order(32)
+    @Order(31)
     @Tag("soak")
-    void aJoinerThatLosesItsPowerIsForgottenAndJoinsLaterAsTheGuiWould() throws IOException {
-        three.await("test -e /etc/pve/local/pve-ssl.pem");
-        three.output("systemctl stop quorate-api");
-        three.output("rm -f /tmp/join; " + add(three) + " >/tmp/join 2>&1 & until grep -qs 'link 1 to pvhp1' /tmp/join;"
-                + " do kill -0 $! || exit; sleep 0.02; done; kill -STOP $!");
-        three.pullThePlug();
-        one.output("grep pvhp3 /etc/pve/corosync.conf && while grep -q pvhp3 /etc/pve/corosync.conf; do sleep 2; done");
-        three.powerOn();
-        three.awaitBoot();
-        three.await("! test -e /var/lib/pve-cluster/join.json");
+    void aNodeJoinsAsTheGuiWould() {
         task(
                 three,
                 "/cluster/config/join -d hostname=10.77.0.1 " + PASSWORD + " -d fingerprint="
@@ -346,26 +337,6 @@ class ClusterOperationsTest extends LiveDoctorDrillSteps {
                                         "openssl x509 -noout -sha256 -fingerprint -in /etc/pve/local/pve-ssl.pem | cut -d= -f2")
                                 .strip());
         assertOneCluster(one, two, three);
-    }
-
-    @Test
-    @MachineTestStep(from = "twoNodes", to = "twoNodes")
-    @Order(31)
-    @Tag("soak")
-    void oneOfTwoNodesIsReplacedWithoutQuorum() throws IOException {
-        // An earlier step may have renamed the node.
-        String name = two.output("hostname").strip();
-        two.close();
-        two.powerOn();
-        two.awaitBoot();
-        two.output("hostname " + name + "; grep -qw " + name + " /etc/hosts || echo '10.77.0.2 " + name
-                + "' >>/etc/hosts");
-        MachinePool.install(two);
-        one.await("grep -q '\"quorate\": 0' /etc/pve/.members");
-        assertThat(refused(one, "pvecm invite")).contains("pvecm replace 10.77.0.1");
-        two.output(typed(BootedMachine.PASSWORD) + "pvecm replace 10.77.0.1");
-        assertOneCluster(one, two);
-        one.output("ssh -o BatchMode=yes 10.77.0.2 true");
     }
 
     /** Sends a request to the machine's own port 8006, and waits for the task that it starts. */

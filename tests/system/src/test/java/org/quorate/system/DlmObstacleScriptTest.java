@@ -32,11 +32,9 @@ class DlmObstacleScriptTest {
                 "deb-systemd-invoke",
                 "policy-rc.d",
                 "proxmox-ha",
-                "shorten-leases",
                 "systemctl")) {
             write(program, "#!/bin/sh\n[ \"$1\" = --quiet ] || echo " + program + " \"$@\"\n");
         }
-        write("proving-node", "#!/bin/sh\n");
         write("newer-packages", "#!/bin/sh\n");
         write("id", "#!/bin/sh\necho 0\n");
         install("files/" + BIN + "dlm-obstacle");
@@ -86,6 +84,19 @@ class DlmObstacleScriptTest {
         assertThat(run(1, "debian/prerm", "remove")).contains("not removed").doesNotContain("invoke stop");
         assertThat(run(0, "debian/postinst", "abort-remove")).isEmpty();
         assertThat(run(1, "proxmox/prerm", "remove")).contains("not removed").doesNotContain("proxmox-ha");
+    }
+
+    @Test
+    void onProxmoxAQuorateMemberIsListedBeforeItsServiceStarts() throws Exception {
+        write("uname", "#!/bin/sh\necho n1.example\n");
+        Path entry = root.resolve("etc/pve/priv/proving-nodes/n1");
+        Files.createDirectories(root.resolve("etc/pve/nodes/n1"));
+        assertThat(run(0, "proxmox/postinst", "configure")).doesNotContain("not listed");
+        assertThat(entry).doesNotExist();
+
+        Files.writeString(root.resolve("etc/pve/.members"), "{\"quorate\": 1}");
+        assertThat(run(0, "proxmox/postinst", "configure")).doesNotContain("not listed");
+        assertThat(entry).exists();
     }
 
     @Test

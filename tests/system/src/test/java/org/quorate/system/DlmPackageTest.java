@@ -12,18 +12,15 @@ import org.junit.jupiter.api.Test;
 /** Changes packages with the real apt, dpkg and systemd. A directory stands in for the kernel's lockspace. */
 @Tag("soak")
 class DlmPackageTest extends BootedMachinesTestBase {
-    private static final String RELEASE_WITHOUT_THE_CHECK = "5ef074ef";
     private static final String APT = "apt-get -y ";
     private static final String JOIN_LOCKSPACE = "mkdir -p /sys/kernel/dlm/shared";
 
     @Test
     @MachineTestStep(from = "bare")
-    void corosyncOutlastsAReplacementARemovalAndADowngrade() throws IOException {
+    void corosyncOutlastsAReplacementAndARemoval() throws IOException {
         // The image is minimal, and lacks this program of apt-utils.
         requireProgram("apt-extracttemplates");
         Files.copy(Path.of("/usr/bin/apt-extracttemplates"), room.media().resolve("apt-extracttemplates"));
-        Files.copy(
-                MachinePool.packageOf(RELEASE_WITHOUT_THE_CHECK), room.media().resolve("old.deb"));
         one.output("install /media/apt-extracttemplates /usr/bin && mount -t tmpfs none /sys/kernel");
         one.output(APT + "install corosync && " + JOIN_LOCKSPACE);
 
@@ -38,12 +35,7 @@ class DlmPackageTest extends BootedMachinesTestBase {
         String ours = runningCorosync();
         assertThat(ours).isNotEqualTo(debians);
         assertThat(refused(one, APT + "purge quorate")).contains("not removed", "lockspaces (shared)");
-        assertThat(one.output(APT + "install --allow-downgrades /media/old.deb 2>&1"))
-                .contains("lockspaces (shared)", "dpkg-reconfigure quorate");
         assertThat(runningCorosync()).isEqualTo(ours);
-        leaveLockspace();
-        one.output("dpkg-reconfigure quorate");
-        assertThat(runningCorosync()).isNotEqualTo(ours);
     }
 
     private void leaveLockspace() {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class FakeBuildTree {
     private static final Path SOURCES = Path.of("../..").toAbsolutePath().normalize();
     private static final String LIBRARIES =
-            "(slf4j-api|sqlite-jdbc|picocli|jackson-(core|databind|annotations)|jetty-(server|http|io|util)|aircompressor|xz|commons-(compress|io|codec|lang3))-[0-9].*";
+            "(slf4j-api|sqlite-jdbc|picocli|java-diff-utils|jackson-(core|databind|annotations)|jetty-(server|http|io|util)|aircompressor|xz|commons-(compress|io|codec|lang3))-[0-9].*";
     private static final ModuleFinder MODULES = modules();
 
     private FakeBuildTree() {}

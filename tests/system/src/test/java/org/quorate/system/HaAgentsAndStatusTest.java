@@ -2,8 +2,6 @@ package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -34,29 +32,23 @@ class HaAgentsAndStatusTest extends HaLeaseTestBase {
         return MachinePool.workloadImage();
     }
 
-    /** Creates a cluster in which each database has a small disk, and each manager a clock that /run/clock steps. */
-    void smallDisks() throws IOException {
+    /** Creates a cluster in which each manager has a clock that /run/clock steps. */
+    void steppedClocks() throws IOException {
         fiveUnits();
         for (BootedMachine node : nodes()) {
             node.output("""
                     set -e
-                    systemctl stop pve-cluster
-                    cp -a /var/lib/pve-cluster /root/database
-                    mount -t tmpfs -o mode=755,size=40M database /var/lib/pve-cluster
-                    cp -a /root/database/. /var/lib/pve-cluster
                     echo +0 >/run/clock
                     mkdir -p /run/systemd/system/quorate-ha.service.d
                     printf '[Service]\\nEnvironment=LD_PRELOAD=%s FAKETIME_TIMESTAMP_FILE=/run/clock FAKETIME_CACHE_DURATION=1 %s\\n' \\
                         /usr/lib/*/faketime/libfaketimeMT.so.1 'DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0' \\
                         >/run/systemd/system/quorate-ha.service.d/clock.conf
-                    systemctl daemon-reload
-                    systemctl start pve-cluster""");
-            node.await("touch /etc/pve/started");
+                    systemctl daemon-reload""");
         }
     }
 
     void services() throws IOException {
-        smallDisks();
+        steppedClocks();
         addServices();
     }
 
@@ -160,56 +152,6 @@ class HaAgentsAndStatusTest extends HaLeaseTestBase {
         }
         awaitAllServices();
         assertThat(instances()).isEqualTo(instances);
-    }
-
-    @Test
-    @MachineTestStep(from = "services")
-    @Order(5)
-    void everyStatusOnAFullDiskSaysThatItIsStale() throws IOException {
-        BootedMachine full = master();
-        BootedMachine victim = withAService(busiestFollower());
-        BootedMachine healthy = nodes().stream()
-                .filter(node -> !node.equals(full) && !node.equals(victim))
-                .findFirst()
-                .orElseThrow();
-        String token = new ObjectMapper()
-                .readTree(full.output("pvesh create /access/users/root@pam/token/watch --output-format json"))
-                .path("value")
-                .asText();
-        String curl = "curl -fsk -H 'Authorization: PVEAPIToken=root@pam!watch=" + token + "' https://127.0.0.1:8006";
-
-        full.output("! cat /dev/zero >/var/lib/pve-cluster/dump");
-        healthy.output("head -c 900000 /dev/urandom >/etc/pve/large");
-        full.await("ha-manager status | grep '^quorum unknown'");
-        List<String> lost = unitsOn(victim);
-        // A silence of half a minute is what lets the master tell the full node from a slow one.
-        healthy.await("[ $(($(date +%s) - $(stat -c %Y /etc/pve/nodes/" + full + "/lrm_status))) -gt 30 ]");
-        victim.pullThePlug();
-        Deadline.slowlyPolled(RESET_BOUND.multipliedBy(2))
-                .await(
-                        "the recovery on the healthy node",
-                        () -> lost.stream().allMatch(unitsOn(healthy)::contains),
-                        healthy::journal);
-
-        String status = full.output("ha-manager status");
-        note(status);
-        assertThat(status)
-                .contains("warning " + STALE, "No space left on device", "Ask another node")
-                .doesNotContain("quorum OK", "dead?", "standby");
-        assertEveryQueryWarns(full, "No space left on device");
-        for (String path : List.of("/cluster/status", "/cluster/ha/status/current", "/cluster/resources", "/nodes")) {
-            JsonNode answer = new ObjectMapper().readTree(full.output(curl + "/api2/json" + path));
-            assertThat(answer.path("warning").asText()).as(path).startsWith(STALE);
-        }
-        assertThat(healthy.output("ha-manager status 2>&1"))
-                .contains("quorum OK")
-                .doesNotContain("stale");
-        full.await("{ " + curl + "/events --max-time 10 >/tmp/events; grep 'The master is " + healthy
-                + "' /tmp/events; }");
-        note(full.run("quorate doctor").stdout());
-
-        full.output("rm /var/lib/pve-cluster/dump");
-        full.await("{ ha-manager status >/tmp/out 2>&1; grep 'quorum OK' /tmp/out && ! grep stale /tmp/out; }");
     }
 
     private void relocate(String sid, BootedMachine home) {

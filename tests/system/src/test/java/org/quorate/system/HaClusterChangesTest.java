@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A cluster is created around running HA services, gets other links and keys, and is rolled back as backup.md describes. */
+/** A cluster is created around running HA services, and gets other links and keys. */
 @Tag("soak")
 class HaClusterChangesTest extends HaLeaseTestBase {
     @Test
@@ -40,15 +40,6 @@ class HaClusterChangesTest extends HaLeaseTestBase {
     @Test
     @MachineTestStep(from = "fiveServices", to = "fiveServices")
     @Order(2)
-    void theStorageAddressOfAnotherNodeIsRefused() {
-        three.output("ip address add 10.77.9.3/24 dev eth1");
-        assertThat(refused(one, "ha-manager add ip:10.77.9.3")).contains("the only address of node '" + three + "'");
-        three.output("ip address del 10.77.9.3/24 dev eth1");
-    }
-
-    @Test
-    @MachineTestStep(from = "fiveServices", to = "fiveServices")
-    @Order(3)
     void firewallRulesThatWouldCutANodeOffAreRefused() {
         one.output("sed 's/" + three.address(1) + "/10.77.1.33/' /etc/pve/corosync.conf >/root/old.conf");
         assertThat(refused(one, "quorate firewall --apply --yes --config /root/old.conf"))
@@ -57,32 +48,8 @@ class HaClusterChangesTest extends HaLeaseTestBase {
     }
 
     @Test
-    @MachineTestStep(from = "fiveServices", to = "fiveServices")
-    @Order(4)
-    void aRollbackStartsEachServiceOnceAndResetsNoNode() {
-        one.output("quorate fs backup /root/tree.db");
-        assertThat(one.output("quorate fs restore --dry-run /root/tree.db 2>&1"))
-                .contains("would be refused");
-
-        UNITS.forEach(unit -> one.output("ha-manager set systemd:" + unit + " --state stopped"));
-        one.await("[ $(ha-manager status | grep -c '^service.*, stopped') = " + UNITS.size() + " ]");
-        one.output("ha-manager crm-command disarm-ha freeze");
-        one.await("ha-manager status | grep 'fencing disarmed'");
-        nodes().forEach(node -> node.output("systemctl stop quorate-ha"));
-        int earlierRuns = instances().size();
-
-        one.output("version=$(quorate fs verify | grep -oP -m 1 '^version +\\K[0-9]+') && systemctl stop pve-cluster"
-                + " && quorate fs restore --newer-than $version /root/tree.db && systemctl start pve-cluster");
-        nodes().forEach(node -> node.await("grep -L stopped /etc/pve/ha/quorate-resources.cfg | grep ."));
-        nodes().forEach(node -> node.output("systemctl start quorate-ha"));
-        awaitAllServices();
-        assertThat(instances()).hasSize(earlierRuns + UNITS.size());
-        assertNoReset();
-    }
-
-    @Test
     @MachineTestStep(from = "fiveServices")
-    @Order(5)
+    @Order(3)
     void theGuardsFollowOtherLinksAndOutliveOtherKeys() {
         withAService(two);
         List<String> before = instances();

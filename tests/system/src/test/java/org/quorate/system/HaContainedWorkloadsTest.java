@@ -44,18 +44,6 @@ class HaContainedWorkloadsTest extends HaWorkloadTestBase {
     }
 
     @Override
-    List<String> packages() {
-        return List.of(
-                "postgresql-15",
-                "postgresql-common",
-                "mariadb-server",
-                "nginx",
-                "nginx-common",
-                "resource-agents",
-                "qemu-system-x86");
-    }
-
-    @Override
     void addWorkloads() throws IOException {
         addDatabases();
         addWebServer();
@@ -133,7 +121,42 @@ class HaContainedWorkloadsTest extends HaWorkloadTestBase {
 
     @Test
     @MachineTestStep(from = "workloads", to = "workloads")
-    @Order(7)
+    @Order(2)
+    void servicesMoveAfterAPowerLoss() throws IOException {
+        failOver("power loss", () -> {
+            two.pullThePlug();
+            // The network namespace outlives the container, but a machine loses its addresses with its power.
+            floatingAddresses()
+                    .forEach(address -> two.network()
+                            .command("ip", "address", "flush", "to", address)
+                            .output());
+        });
+        two.bootAgain();
+        awaitAtHome();
+    }
+
+    @Test
+    @MachineTestStep(from = "workloads", to = "workloads")
+    @Order(3)
+    void anUpgradeOfTheServicesSucceedsAndMovesNothing() throws IOException {
+        String upgrade =
+                "apt-get install -y --reinstall postgresql-15 postgresql-common mariadb-server nginx nginx-common"
+                        + " resource-agents qemu-system-x86";
+        List<String> before = instances();
+        three.output(upgrade);
+        awaitAtHome();
+        assertThat(instances()).isEqualTo(before);
+
+        two.output(upgrade);
+        awaitAtHome();
+        assertThat(log.runs().stream().skip(before.size()))
+                .isNotEmpty()
+                .allMatch(run -> run.node().equals(two.toString()));
+    }
+
+    @Test
+    @MachineTestStep(from = "workloads", to = "workloads")
+    @Order(4)
     void aGuestDoesNotInheritTheManagersProtectionFromTheOomKiller() {
         assertThat(two.output("cat /proc/$(cat /run/qemu-server/100.pid)/oom_score_adj"))
                 .isEqualTo("0\n");
@@ -141,7 +164,7 @@ class HaContainedWorkloadsTest extends HaWorkloadTestBase {
 
     @Test
     @MachineTestStep(from = "workloads")
-    @Order(8)
+    @Order(5)
     void thePreflightReportsAStandbyWithAnotherDatabase() {
         three.output("pg_conftool 15 main set data_directory /var/lib/postgresql/other");
         one.await("ha-manager preflight | grep 'has the data directory /var/lib/postgresql/other, but " + two + "'");

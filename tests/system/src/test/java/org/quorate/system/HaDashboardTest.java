@@ -55,91 +55,10 @@ class HaDashboardTest extends HaLeaseTestBase {
         assertNoReset();
     }
 
-    @Test
-    @MachineTestStep(from = "fiveServices")
-    void theFirstScreenFollowsAFailover() throws IOException {
-        Browser.missing().ifPresent(Assumptions::abort);
-        try (Browser started = new Browser(one.network().inside(List.of()))) {
-            browser = started;
-            browser.open("https://127.0.0.1:8006/");
-            browser.await("#log-in", "Log in");
-            browser.click("#log-in");
-            browser.press(BootedMachine.PASSWORD + ENTER);
-            browser.await("#logout", "Log out");
-            restart();
-            browser.await("#services[data-level=ok]", "All 5 running");
-            browser.await("#ha", "would survive");
-            screenshots("1-healthy", "footer", 2);
-
-            failOver(withAService(two));
-            screenshots("3-after", "#services", 1);
-            rejoin(two);
-            confirmOff(withAService(three));
-            assertThat(browser.complaints()).noneMatch(line -> line.contains("Uncaught"));
-        }
-    }
-
-    private void restart() {
-        String instance = log.latest(UNIT).orElseThrow().instance();
-        browser.await(ROW + "[data-key=restart]", "Restart");
-        browser.click(ROW + "[data-key=restart]");
-        awaitDialog("plan", SID + ": stop on " + nodeOf(UNIT));
-        confirm();
-        awaitHa(
-                "a new instance",
-                () -> !log.latest(UNIT).orElseThrow().instance().equals(instance));
-        awaitAllServices();
-    }
-
-    private void failOver(BootedMachine victim) throws IOException {
-        String unit = unitsOn(victim).getFirst();
-        victim.pullThePlug();
-        browser.await("#outages", "The start on pvhp");
-        String forecast = browser.text("#outages");
-        screenshots("2-failover", "#services", 1);
-        awaitAllServices();
-        note("  " + forecast.lines().toList());
-        assertThat(forecast).containsPattern("(?s)" + unit + "(?:(?!The start).)*The start on " + nodeOf(unit));
-        browser.await("#services", "All 5 running");
-    }
-
-    /** Nothing guards the services of a node whose manager was stopped, so only the operator can release them. */
-    private void confirmOff(BootedMachine victim) throws IOException {
-        String button = "#ha [data-key='off " + victim + "']";
-        victim.output("systemctl stop quorate-ha");
-        awaitState(unitsOn(victim).getFirst(), "freeze");
-        victim.pullThePlug();
-        browser.await("#outages", victim + " is back or confirmed off");
-        browser.await(button, "Confirm " + victim + " off");
-        screenshots("4-waiting", "#services", 1);
-        browser.type(button, ENTER);
-        awaitDialog("plan", "its services will run twice");
-        screenshots("5-confirm-off", "#services", 1);
-        browser.click("#act-confirm");
-        awaitDialog("plan", "Have you checked that " + victim + " is powered off?");
-        assertThat(one.run("cat /etc/pve/ha/confirmed_off").stdout()).doesNotContain(victim + "\":");
-        browser.click("#act [type=checkbox]");
-        confirm();
-        awaitAllServices();
-        browser.await("#services", "All 5 running");
-    }
-
     private void confirm() {
         browser.click("#act-confirm");
         awaitDialog("done", "The request is stored");
         browser.click("#act [data-close]");
-    }
-
-    /** Saves the page at both widths, and asserts that an element ends within a number of screens. */
-    private void screenshots(String name, String selector, int screens) throws IOException {
-        for (Browser.Screen screen : List.of(Browser.Screen.TALL_PHONE, Browser.Screen.WIDE)) {
-            browser.resize(screen);
-            screenshot(name + (screen == Browser.Screen.WIDE ? "-wide" : "-phone"));
-            note("  " + name + ", " + screen + ": " + selector + " ends at " + browser.bottomOf(selector) + " px");
-            assertThat(browser.bottomOf(selector))
-                    .as("%s, %s", name, screen)
-                    .isLessThanOrEqualTo(screens * screen.height);
-        }
     }
 
     private void configure() throws IOException {

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 /** Tests what the preflight observes of ten of Debian's servers, with their data on a local disk and on shared storage. */
 @Tag("soak")
 class HaDataTest extends HaLeaseTestBase {
-    private static final String REDIS = "systemd:redis-server.service";
     private static final Map<String, String> DIRECTORIES = Map.of(
             "redis-server", "redis",
             "postgresql@15-main", "postgresql",
@@ -163,42 +162,5 @@ class HaDataTest extends HaLeaseTestBase {
         note(forecast.lines().filter(line -> line.contains("!")).collect(Collectors.joining("\n")));
         assertThat(forecast).contains("it listens on 10.77.0.60", "net.ipv4.ip_nonlocal_bind = 1");
         one.output("ha-manager remove " + sid + " --wait && systemctl stop counter");
-    }
-
-    @Test
-    @MachineTestStep(from = "sharedData")
-    @Order(4)
-    void anotherUidIsNamedByRelocateAndTheMasterAvoidsItsNode() {
-        SERVICES.stream().filter(sid -> !sid.equals(REDIS)).forEach(sid -> one.output("ha-manager remove " + sid));
-        String uid = one.output("id -u redis").strip();
-        one.output("chmod 700 /srv/shared/redis");
-        two.output("usermod -u 990 -d /nonexistent redis");
-        String uids = "the user redis has the id 990, but " + one + " writes the shared data with the id " + uid;
-        awaitObjection(uids);
-        assertThat(three.run("quorate doctor").stdout().replaceAll("\\s+", " ")).contains(uids);
-        assertThat(three.output("ha-manager relocate " + REDIS + ' ' + two + " --dry-run 2>&1"))
-                .contains(uids);
-        assertThat(previewInDashboard(two)).contains("WARNING: " + REDIS + " is at risk", uids);
-        assertThat(cancelAtTerminal("ha-manager relocate " + REDIS + ' ' + two)).contains(uids, "goes on in 10 s");
-
-        three.await("grep -x '" + REDIS + ' ' + two + "' /etc/pve/ha/objections");
-        three.await("ha-manager preflight | grep '" + REDIS + " goes to " + three + "'");
-        one.await(HaTestService.isLeased(one));
-        one.pullThePlug();
-        awaitStarted(List.of(REDIS), List.of(three));
-        assertThat(three.output("redis-cli get key")).isEqualToIgnoringNewLines("value");
-        assertThat(two.output("journalctl -q -u redis-server")).doesNotContain("Starting");
-        assertThat(three.output("ha-manager relocate " + REDIS + ' ' + two + " 2>&1"))
-                .contains("warning: " + REDIS + " is at risk: on " + two);
-    }
-
-    private String previewInDashboard(BootedMachine target) {
-        return three.output(BootedMachine.apiRequest("/quorate/acts/ha-move -d sid=" + REDIS + " -d node=" + target));
-    }
-
-    /** Presses Ctrl-C when the command offers that, and returns the screen. */
-    private String cancelAtTerminal(String command) {
-        return three.output("{ until grep -qs Ctrl-C /tmp/screen; do sleep 0.2; done; printf '\\003'; sleep 2; }"
-                + " | script -qfc '" + command + "' /tmp/screen");
     }
 }

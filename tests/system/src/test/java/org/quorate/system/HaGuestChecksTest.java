@@ -3,7 +3,6 @@ package org.quorate.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Test;
 /** Runs the checks and the preflight of guests from the package. Their VMs have no operating system, so their agents never answer. */
 @Tag("soak")
 class HaGuestChecksTest extends RollingMachinesTestBase {
-    private static final String OLD_RELEASE = "d05a687e";
     private static final List<String> GUESTS = List.of("vm:100", "vm:101");
 
     @Override
@@ -82,23 +80,5 @@ class HaGuestChecksTest extends RollingMachinesTestBase {
                 "ha-manager preflight | grep 'on pvhp1, the replica of tank:vm-101-disk-0 is 3 h.* old, and is overdue'");
         note(two.run("ha-manager preflight").stdout());
         assertThat(two.run("quorate doctor --cluster").stdout()).contains("QR-HA-045");
-    }
-
-    @Test
-    @MachineTestStep(from = "twoVms")
-    @Order(3)
-    void aDowngradeDeletesTheChecksThatTheOlderReleaseWouldTakeForDamage() throws IOException {
-        Files.copy(MachinePool.packageOf(OLD_RELEASE), room.media().resolve("old.deb"));
-        String running = pidOf(101);
-
-        assertThat(three.output("apt-get -y --allow-downgrades install /media/old.deb 2>&1"))
-                .contains("The HA check of guest 100 was deleted", "The HA check of guest 101 was deleted")
-                .doesNotContain("quorate: ");
-
-        three.await(HaTestService.isLeased(three));
-        awaitStarted(GUESTS, List.of(three));
-        assertThat(three.output("ha-manager config 2>&1")).contains("vm:101").doesNotContain("check", "ready-timeout");
-        assertThat(pidOf(101)).isEqualTo(running);
-        assertNoReset();
     }
 }

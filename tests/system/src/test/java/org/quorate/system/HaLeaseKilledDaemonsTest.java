@@ -1,19 +1,59 @@
 package org.quorate.system;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Daemons are dead on two nodes. The third node is healthy and has quorum, so it can become the master, but must take nothing over. */
 @Tag("soak")
-class HaLeaseKilledDaemonsTest extends HaLeaseControlPlaneTestBase {
+class HaLeaseKilledDaemonsTest extends HaLeaseTestBase {
+    private static final String COROSYNC = "corosync";
+    private static final String PMXCFS = "pve-cluster";
+    private static final String MANAGER = "quorate-ha";
+
+    /** This outlasts a lock, a lease and a watchdog. */
+    private static final Duration OUTAGE = Duration.ofSeconds(150);
+
+    /** A service writes five times a second. A host that is too busy for that during this long would also end the leases. */
+    private static final Duration INTERRUPTION = Duration.ofSeconds(6);
+
+    private record Fault(BootedMachine machine, String unit) {}
+
     @Test
     @MachineTestStep(from = "fiveServices")
     void servicesRunOnWhereDaemonsAreKilled() {
         BootedMachine master = master();
-        assertServicesRunOn(List.of(
-                new Fault(busiestFollower(), COROSYNC, Signal.KILL),
-                new Fault(master, MANAGER, Signal.KILL),
-                new Fault(master, PMXCFS, Signal.KILL)));
+        assertServicesRunOn(
+                List.of(new Fault(busiestFollower(), COROSYNC), new Fault(master, MANAGER), new Fault(master, PMXCFS)));
+    }
+
+    /** Keeps the daemons down, and brings them back. No machine may be reset, and no service may be interrupted. */
+    private void assertServicesRunOn(List<Fault> faults) {
+        List<String> before = instances();
+        faults.forEach(
+                fault -> addDropIn(fault.machine(), fault.unit(), "crash", "Restart=no\nRestartForceExitStatus="));
+        faults.forEach(fault -> fault.machine().output("systemctl kill --kill-whom=main -s KILL " + fault.unit()));
+        Deadline.in(OUTAGE).elapse();
+        assertNoReset();
+        faults.forEach(fault -> assertThat(fault.machine().output(mainPid(fault.unit())))
+                .as("the pid after %s", fault)
+                .isEqualTo("0\n"));
+
+        // This also starts a daemon that has exited because of the outage, as systemd would have done.
+        faults.forEach(fault -> fault.machine().output("systemctl start " + fault.unit()));
+        assertOneCluster(one, two, three);
+        awaitAllServices();
+        assertUndisturbed(before);
+
+        Duration longestGap = log.runs().stream()
+                .map(ServiceLog.Run::longestGap)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        note("  the longest gap in the services' log is " + longestGap.toMillis() + " ms");
+        assertThat(longestGap).isLessThan(INTERRUPTION);
     }
 }

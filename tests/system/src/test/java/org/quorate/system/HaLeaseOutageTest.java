@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Outages and planned work in a cluster with leases and both {@code freeze} and {@code kill} services. Nothing may reset a machine. */
+/** Outages in a cluster with leases and both {@code freeze} and {@code kill} services. Nothing may reset a machine. */
 @Tag("soak")
 class HaLeaseOutageTest extends HaLeaseTestBase {
     private static final List<String> PAUSABLE = UNITS.subList(0, 2);
@@ -25,43 +25,6 @@ class HaLeaseOutageTest extends HaLeaseTestBase {
     @Test
     @MachineTestStep(from = "fiveServices", to = "fiveServices")
     @Order(1)
-    void theGuardIsUpgradedWithoutDisarmingTheWatchdog() {
-        List<String> before = instances();
-        for (BootedMachine machine : room.all()) {
-            String pid = machine.output(mainPid("watchdog-mux")).strip();
-            List<String> events = machine.watchdogEvents();
-            assertThat(events).endsWith("armed");
-            machine.output("apt-get install -y --reinstall /media/quorate.deb");
-            // dpkg has replaced the program, so the file of a process that has not executed the new one is deleted.
-            machine.await("readlink /proc/" + pid + "/exe | grep -v deleted");
-            assertThat(machine.output(mainPid("watchdog-mux")).strip()).isEqualTo(pid);
-            awaitAllServices();
-            assertThat(machine.watchdogEvents()).isEqualTo(events);
-        }
-        assertUndisturbed(before);
-    }
-
-    @Test
-    @MachineTestStep(from = "fiveServices", to = "fiveServices")
-    @Order(2)
-    void leasesAreSwitchedOffAndOnWithoutInterruptingAService() {
-        List<String> before = instances();
-        Instant began = Instant.now();
-        one.output("ha-manager options --failover-time off");
-        nodes().forEach(node -> node.await("grep -q '\"guard\":\"armed\"' /etc/pve/nodes/" + node + "/lrm_status"));
-        note("  all nodes use locks after " + secondsBetween(began, Instant.now()) + " s");
-        assertUndisturbed(before);
-
-        began = Instant.now();
-        one.output("ha-manager options --failover-time " + FAILOVER_TIME.toSeconds());
-        awaitLeases();
-        note("  all nodes use leases after " + secondsBetween(began, Instant.now()) + " s");
-        assertUndisturbed(before);
-    }
-
-    @Test
-    @MachineTestStep(from = "fiveServices", to = "fiveServices")
-    @Order(3)
     void servicesContinueOrStartAgainAfterAllLinksWereDown() {
         awaitLeases();
         List<String> pids = pidsOfPausableServices();
@@ -90,7 +53,7 @@ class HaLeaseOutageTest extends HaLeaseTestBase {
 
     @Test
     @MachineTestStep(from = "fiveServices", to = "fiveServices")
-    @Order(4)
+    @Order(2)
     void aPausedServiceThatWasTakenOverNeverWritesAgain() throws IOException {
         String unit = PAUSABLE.getFirst();
         BootedMachine victim = withAService(nodeOf(unit));
@@ -110,7 +73,7 @@ class HaLeaseOutageTest extends HaLeaseTestBase {
 
     @Test
     @MachineTestStep(from = "fiveServices", to = "fiveServices")
-    @Order(5)
+    @Order(3)
     void aPausedServiceIsNotResumedJustBeforeItsSickNodeGivesItUp() {
         BootedMachine victim = nodeOf(PAUSABLE.getFirst());
         if (!nodeOf(KILLED).equals(victim)) {
@@ -136,7 +99,7 @@ class HaLeaseOutageTest extends HaLeaseTestBase {
 
     @Test
     @MachineTestStep(from = "fiveServices", to = "fiveServices")
-    @Order(6)
+    @Order(4)
     void dependentUnitsArePausedAndKilledWithTheServiceAndNoStopCommandRunsLate() throws IOException {
         String unit = PAUSABLE.getFirst();
         BootedMachine victim = withAService(nodeOf(unit));
@@ -179,7 +142,7 @@ class HaLeaseOutageTest extends HaLeaseTestBase {
 
     @Test
     @MachineTestStep(from = "fiveServices")
-    @Order(7)
+    @Order(5)
     void aMachineWhoseNetworkReturnsTooLateIsResetBeforeItsServicesMove() throws IOException {
         BootedMachine victim = withAService(busiestFollower());
         askForAReset(victim);

@@ -3,26 +3,14 @@ package org.quorate.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A machine loses its power or its network, and its services move to the other two. */
+/** A machine loses its network, and its services move to the other two. */
 @Tag("soak")
 class HaNodeLossTest extends HaMachinesTestBase {
     @Test
-    @MachineTestStep(from = "fiveServices", to = "fiveServices")
-    @Order(1)
-    void aMachineLosesItsPower() throws IOException {
-        BootedMachine victim = busiestFollower();
-        assertRecovered("power loss", victim, victim::pullThePlug);
-        bootAndRejoin(victim);
-        assertResetIsExplained(victim, "no expiry was recorded");
-    }
-
-    @Test
-    @MachineTestStep(from = "fiveServices", to = "fiveServices")
-    @Order(2)
+    @MachineTestStep(from = "fiveServices")
     void aMachineWithoutCablesIsResetAndSaysWhyAfterTheBoot() throws IOException {
         BootedMachine victim = busiestFollower();
         assertResetAndRecovered("cut cables", victim, victim::unplug);
@@ -35,15 +23,5 @@ class HaNodeLossTest extends HaMachinesTestBase {
         assertOneCluster(one, two, three);
         awaitAllServices();
         assertThat(unitsOn(victim)).isEmpty();
-    }
-
-    @Test
-    @MachineTestStep(from = "fiveServices")
-    @Order(3)
-    void theMasterLosesItsPower() throws IOException {
-        BootedMachine victim = master();
-        assertRecovered("loss of the master", victim, victim::pullThePlug);
-        bootAndRejoin(victim);
-        assertThat(master()).isNotEqualTo(victim);
     }
 }

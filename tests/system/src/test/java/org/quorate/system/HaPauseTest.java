@@ -6,11 +6,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** With a short failover time, an outage pauses the services, and kills only those that cannot be paused safely. */
+/** With a short failover time, an outage pauses the services, and aborts the connections that have unsent data. */
 @Tag("soak")
 class HaPauseTest extends HaLeaseTestBase {
     private static final String ADDRESS = "10.77.0.100";
@@ -30,8 +29,7 @@ class HaPauseTest extends HaLeaseTestBase {
     }
 
     @Test
-    @MachineTestStep(from = "servicesAndNginx", to = "servicesAndNginx")
-    @Order(1)
+    @MachineTestStep(from = "servicesAndNginx")
     void theSameProcessesContinueAfterAnOutage() {
         BootedMachine server = serverOf(NGINX);
         BootedMachine client = server.equals(one) ? two : one;
@@ -62,50 +60,5 @@ class HaPauseTest extends HaLeaseTestBase {
         assertUndisturbed(before);
         assertThat(server.output(mainPid("nginx"))).isEqualTo(pid);
         nodes().forEach(node -> assertThat(guardLog(node)).contains("pausing ").doesNotContain("killing "));
-    }
-
-    @Test
-    @MachineTestStep(from = "servicesAndNginx", to = "servicesAndNginx")
-    @Order(2)
-    void aServiceWithAStopCommandIsKilledAndStartsAgain() {
-        String unit = UNITS.getFirst();
-        BootedMachine node = nodeOf(unit);
-        node.output("printf '[Service]\\nExecStopPost=/bin/touch /run/released\\n' >>/etc/systemd/system/" + unit
-                + " && systemctl daemon-reload");
-        awaitLeases();
-        int earlierRuns = log.runs().size();
-        nodes().forEach(BootedMachine::unplug);
-        node.await("test -e /run/released");
-        cutOff(nodes(), Duration.ofSeconds(2));
-        assertNoReset();
-        assertThat(guardLog(node)).contains(unit + ", because its ExecStopPost=");
-        assertThat(log.runs().stream().skip(earlierRuns).map(ServiceLog.Run::service))
-                .containsExactly(unit);
-    }
-
-    /** The shared directory looks like a local disk, so only PostgreSQL's stop command, which deletes the lock file, rules a pause out. */
-    @Test
-    @MachineTestStep(from = "servicesAndNginx")
-    @Order(3)
-    void aReturningNodeLeavesTheLockFileOfTheNewDatabaseAlone() throws IOException {
-        String unit = "postgresql@15-main.service";
-        String sid = "systemd:" + unit;
-        String readLock = "head -n 3 /srv/shared/database/postmaster.pid";
-        one.output("cp -a /var/lib/postgresql/15/main /srv/shared/database");
-        nodes().forEach(node -> node.output("pg_conftool 15 main set data_directory /srv/shared/database"));
-        one.output("ha-manager add " + sid + " --wait");
-        BootedMachine victim = withAService(serverOf(sid));
-
-        victim.unplug();
-        awaitStarted(List.of(sid), running());
-        awaitAllServices();
-        BootedMachine successor = serverOf(sid);
-        String lock = successor.output(readLock);
-        assertNoReset();
-        rejoin(victim);
-        victim.await("systemctl is-active " + unit + " | grep -xE 'inactive|failed'");
-
-        assertThat(successor.output(readLock)).isEqualTo(lock);
-        assertThat(guardLog(victim)).contains(unit + ", because its ExecStop=");
     }
 }

@@ -13,12 +13,10 @@ import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.quorate.ha.status.LrmStatus;
 
-/** A cluster of release 1.0.0 with passwords in its resources is upgraded. Tokens and www-data then get no more than their roles. */
+/** In a cluster with passwords in its resources, tokens and www-data get no more than their roles. */
 @Tag("soak")
 class HaRightsTest extends HaLeaseTestBase {
-    private static final String OLD_RELEASE = "d05a687e";
     private static final String PASSWORD = "Tr0ub4dor";
     private static final Pattern HIDDEN_ERROR = Pattern.compile("\"errors\":\\[[^]]*the server refuses \\(hidden\\)");
     private static final String FILE = "/etc/pve/ha/quorate-resources.cfg";
@@ -27,7 +25,7 @@ class HaRightsTest extends HaLeaseTestBase {
     private static final String LOGIN = "ocf:login";
 
     /** It runs for most of the time, so that its command line would be seen. */
-    private static final String CHECK = "exec:WORD=" + PASSWORD + " sleep 2 && touch /run/checked";
+    private static final String CHECK = "exec:WORD=" + PASSWORD + " sleep 2 && true";
 
     /** The agent repeats its password when it fails, as some do. */
     private static final String AGENT = """
@@ -48,23 +46,11 @@ class HaRightsTest extends HaLeaseTestBase {
     private String operator = "";
 
     @Override
-    void installed() {
-        MachinePool.inParallel(room.all(), MachinePool::installOld);
-    }
-
-    /** The shared disks have the new release. */
-    @Override
-    void threeNodes() {
-        createThreeNodes();
-    }
-
-    @Override
     String serviceOptions(String unit) {
         return CHECKED.endsWith(unit) ? "--check '" + CHECK + "' --check-interval 1 --check-timeout 60" : "";
     }
 
-    void oldCluster() throws IOException {
-        Files.copy(MachinePool.packageOf(OLD_RELEASE), room.media().resolve("old.deb"));
+    void resourcesWithPasswords() throws IOException {
         Files.writeString(room.media().resolve("agent"), AGENT);
         fiveUnits();
         nodes().forEach(node ->
@@ -74,12 +60,6 @@ class HaRightsTest extends HaLeaseTestBase {
         awaitStarted(List.of(LOGIN), nodes());
         reader = token("reader");
         operator = token("operator --role QuorateHA");
-    }
-
-    void upgradedCluster() throws IOException {
-        oldCluster();
-        nodes().forEach(node -> install(node, "quorate.deb"));
-        awaitPrivateSecrets();
     }
 
     private String token(String arguments) {
@@ -102,31 +82,6 @@ class HaRightsTest extends HaLeaseTestBase {
         return request(operator, "POST", RESOURCES, parameters);
     }
 
-    /** Installs a package on a node, and asserts that no service notices. */
-    private void install(BootedMachine node, String file) {
-        List<String> before = instances();
-        String starts = startsOfTheAgent();
-        assertThat(node.output("apt-get -y --allow-downgrades install /media/" + file + " 2>&1"))
-                .doesNotContain("quorate: ");
-        int level = file.equals("old.deb") ? 1 : LrmStatus.FEATURE_LEVEL;
-        node.await("grep -q '\"features\":" + level + "' /etc/pve/local/lrm_status");
-        awaitAllServices();
-        assertNoReset();
-        assertThat(instances()).isEqualTo(before);
-        assertThat(startsOfTheAgent()).isEqualTo(starts);
-    }
-
-    private String startsOfTheAgent() {
-        return nodes().stream()
-                .map(node -> node.output("cat /root/starts"))
-                .toList()
-                .toString();
-    }
-
-    private void awaitPrivateSecrets() {
-        nodes().forEach(node -> node.await("! grep -r " + PASSWORD + " /etc/pve/ha/"));
-    }
-
     /** Returns the text of all members of a report archive that root has written. */
     private static String report(BootedMachine node) throws IOException {
         String encoded = node.output("quorate report /root/report.zip >/dev/null; base64 -w0 /root/report.zip");
@@ -140,38 +95,9 @@ class HaRightsTest extends HaLeaseTestBase {
         return text.toString();
     }
 
-    private void awaitACheck() {
-        BootedMachine node = serverOf(CHECKED);
-        node.output("rm -f /run/checked");
-        node.await("test -e /run/checked");
-    }
-
     @Test
     @Order(1)
-    @MachineTestStep(from = "oldCluster", to = "upgradedCluster")
-    void theSecretsBecomePrivateWithTheLastUpgradeAndNoServiceNotices() {
-        List<String> before = instances();
-        install(one, "quorate.deb");
-        assertThat(request(reader, "GET", RESOURCES)).contains("(hidden)").doesNotContain(PASSWORD);
-        assertThat(add("sid=ip:10.77.0.99", "state=stopped")).startsWith("HTTP/1.1 200");
-        install(two, "quorate.deb");
-        assertThat(three.output("ha-manager config")).contains(CHECK, "word=" + PASSWORD);
-
-        install(three, "quorate.deb");
-        awaitPrivateSecrets();
-        assertThat(one.output("cat /etc/pve/priv/ha-secrets/*").lines())
-                .containsExactlyInAnyOrder(CHECK, "word=" + PASSWORD);
-        assertThat(three.output("ha-manager config")).contains(CHECK, "word=" + PASSWORD);
-        awaitACheck();
-        awaitAllServices();
-        assertThat(instances()).isEqualTo(before);
-        assertThat(startsOfTheAgent()).containsOnlyOnce(PASSWORD);
-        assertThat(one.output("ha-manager status 2>&1")).doesNotContain(" line ");
-    }
-
-    @Test
-    @Order(2)
-    @MachineTestStep(from = "upgradedCluster", to = "upgradedCluster")
+    @MachineTestStep(from = "resourcesWithPasswords", to = "resourcesWithPasswords")
     void onlyRootReadsThePassword() throws IOException {
         BootedMachine failing = serverOf(LOGIN);
         failing.output("touch /run/refused");
@@ -235,8 +161,8 @@ class HaRightsTest extends HaLeaseTestBase {
     }
 
     @Test
-    @Order(3)
-    @MachineTestStep(from = "upgradedCluster", to = "upgradedCluster")
+    @Order(2)
+    @MachineTestStep(from = "resourcesWithPasswords", to = "resourcesWithPasswords")
     void aTokenAddsOnlyInstancesThatRootHasSetUp() {
         nodes().forEach(node -> node.output("printf '[Service]\\nExecStart=/bin/sleep %%i\\n[Install]\\n"
                 + "WantedBy=multi-user.target\\n' >/etc/systemd/system/nap@.service"));
@@ -258,8 +184,8 @@ class HaRightsTest extends HaLeaseTestBase {
     }
 
     @Test
-    @Order(4)
-    @MachineTestStep(from = "upgradedCluster", to = "upgradedCluster")
+    @Order(3)
+    @MachineTestStep(from = "resourcesWithPasswords", to = "resourcesWithPasswords")
     void aTokenAddsOnlyAddressesThatNoMachineHas() {
         TestNetworkNamespace neighbor = room.addClient();
         for (TestNetworkNamespace host : List.of(one.network(), two.network(), three.network(), neighbor)) {
@@ -280,16 +206,5 @@ class HaRightsTest extends HaLeaseTestBase {
         assertThat(add("sid=ip:10.77.0.100")).startsWith("HTTP/1.1 200");
         assertThat(add("sid=ip:fd77::100", "interface=eth0")).startsWith("HTTP/1.1 200");
         awaitStarted(List.of("ip:10.77.0.100", "ip:fd77::100"), nodes());
-    }
-
-    @Test
-    @Order(5)
-    @MachineTestStep(from = "upgradedCluster")
-    void aDowngradedNodeGetsTheSecretsBack() {
-        BootedMachine node = serverOf(CHECKED);
-        install(node, "old.deb");
-        assertThat(node.output("ha-manager config")).contains(CHECK, "word=" + PASSWORD);
-        assertThat(node.output("ls /etc/pve/priv/ha-secrets")).isEmpty();
-        awaitACheck();
     }
 }

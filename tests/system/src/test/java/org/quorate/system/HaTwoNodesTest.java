@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Failover between two nodes. The third machine runs qnetd, or the BMCs of the nodes. */
+/** Failover between two nodes. The third machine runs the BMCs of the nodes. */
 @Tag("soak")
 @SuppressWarnings("NullAway.Init") // The BMCs are set by the state that has them.
 class HaTwoNodesTest extends HaLeaseTestBase {
@@ -24,12 +24,6 @@ class HaTwoNodesTest extends HaLeaseTestBase {
     @Override
     List<BootedMachine> nodes() {
         return List.of(one, two);
-    }
-
-    void servicesWithAQdevice() throws IOException {
-        twoNodesWithADevice();
-        installUnits();
-        addServices();
     }
 
     void servicesWithFenceDevices() throws IOException {
@@ -48,52 +42,8 @@ class HaTwoNodesTest extends HaLeaseTestBase {
     }
 
     @Test
-    @MachineTestStep(from = "servicesWithAQdevice", to = "servicesWithAQdevice")
-    @Order(1)
-    void withAQdeviceACutLeavesOneNodeWithTheServicesAndResetsNone() {
-        BootedMachine loser = cutAndAwaitOneWinner("cut with a QDevice");
-        assertNoReset();
-        List<String> before = instances();
-        heal();
-        one.await(BOTH_VOTE);
-        awaitAllServices();
-        assertThat(instances()).isEqualTo(before);
-        assertThat(unitsOn(loser)).isEmpty();
-        assertNoReset();
-    }
-
-    @Test
-    @MachineTestStep(from = "servicesWithAQdevice")
-    @Order(2)
-    void withAQdeviceANodeLosesItsPowerAndThenTheQdeviceIsRemoved() {
-        // With this timeout, the ring blocks the survivor's writes for longer than a handover of the vote takes.
-        editCorosyncConf("s/^totem \\{/$&\\n  token: 15000/");
-        nodes().forEach(node -> node.await("corosync-cmapctl -g runtime.config.totem.token | grep 15000"));
-        // The side that has lost the cut has only just got the vote back. It must have held it for two stalls of 33 s
-        // when its own ring forms, which is up to one stall after the power loss.
-        Deadline.seconds(50).elapse();
-        BootedMachine victim = withAService(master());
-        Instant began = Instant.now();
-        assertRecovered("power loss with a QDevice", victim, victim::pullThePlug);
-        assertThat(log.runs().getLast().first())
-                .as("the recovery does not wait as it would after a loss of the vote")
-                .isBefore(began.plus(RESET_BOUND));
-
-        BootedMachine survivor = running().getFirst();
-        List<String> before = instances();
-        survivor.output("journalctl -q -n 1 --cursor-file /root/cursor && pvecm qdevice remove --others-are-off");
-        // A lock that is not renewed would reset the node within this time.
-        Deadline.in(RESET_BOUND).elapse();
-        assertThat(survivor.isOn()).isTrue();
-        awaitAllServices();
-        assertThat(instances()).isEqualTo(before);
-        assertThat(survivor.output("journalctl --cursor-file /root/cursor -u watchdog-mux"))
-                .doesNotContain("are contained");
-    }
-
-    @Test
     @MachineTestStep(from = "servicesWithFenceDevices", to = "servicesWithFenceDevices")
-    @Order(3)
+    @Order(1)
     void aFenceTestReachesTheDeviceAndSwitchesNothing() {
         List<String> before = instances();
         note("  " + one.output("ha-manager fence-test " + two).strip());
@@ -107,7 +57,7 @@ class HaTwoNodesTest extends HaLeaseTestBase {
 
     @Test
     @MachineTestStep(from = "servicesWithFenceDevices", to = "servicesWithFenceDevices")
-    @Order(4)
+    @Order(2)
     void withTwoNodeACutSwitchesTheLessBusyNodeOff() throws IOException {
         // The first node would win a tie.
         unitsOn(one).stream().skip(1).forEach(unit -> one.output("ha-manager relocate systemd:" + unit + ' ' + two));
@@ -123,7 +73,7 @@ class HaTwoNodesTest extends HaLeaseTestBase {
 
     @Test
     @MachineTestStep(from = "servicesWithFenceDevices")
-    @Order(5)
+    @Order(3)
     void withTwoNodeANodeLosesItsPower() {
         BootedMachine victim = withAService(master());
         assertRecovered("power loss with two_node", victim, victim::pullThePlug);

@@ -9,17 +9,22 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the HA manager and systemd do with each other on one node. The first machine is a cluster of its own, and the
- * second is a node of Proxmox VE made of stand-ins.
+ * What the HA manager and systemd do with each other on one node. The first machine is a cluster of its own with a lease,
+ * and the second is a node of Proxmox VE made of stand-ins, with a lock.
  */
 @Tag("soak")
 class HaUnitsTest extends BootedMachinesTestBase {
     private static final String PROXMOX_HA = "/usr/lib/quorate/bin/proxmox-ha";
     private static final String DROP_IN = "/etc/systemd/system/web.service.d/zz-quorate-ha.conf";
     private static final String INVOCATION = "systemctl is-active web && systemctl show -p InvocationID web";
+
+    /** This file exists while the guard protects the services with a lease. */
+    private static final String LEASE_MARKER = "/run/quorate/guard/leased";
+
     private static final String GUARDED = "test -e MARKER && grep -q '\"running\":1' /etc/pve/ha/manager_status"
             + " && ! grep -q '\"freeze\"' /etc/pve/ha/manager_status && grep -q '\"state\":\"active\"' /etc/pve/local/lrm_status";
 
+    private static final String LEASED = GUARDED.replace("MARKER", LEASE_MARKER);
     private static final String LOCKED = GUARDED.replace("MARKER", "/run/watchdog-mux.active");
 
     /** The service leaves a child behind, and notes at each stop whether the watchdog is still armed. */
@@ -39,36 +44,22 @@ class HaUnitsTest extends BootedMachinesTestBase {
             systemctl enable --now web
             """;
 
-    /** Returns the failover time, which is off for a test of locks. */
-    String failoverTime() {
-        return "off";
-    }
-
-    /** Returns the file that exists while the guard protects the services. */
-    String marker() {
-        return "/run/watchdog-mux.active";
-    }
-
-    private String guarded() {
-        return GUARDED.replace("MARKER", marker());
-    }
-
     void unmanagedService() {
         MachinePool.install(one);
         one.output("pvecm create testcluster" + links(one));
         assertOneCluster(one);
-        one.output(UNITS.replace("MARKER", marker()));
+        one.output(UNITS.replace("MARKER", LEASE_MARKER));
     }
 
     void managedService() {
         unmanagedService();
-        manage(one, guarded());
+        manage(one, LEASED);
     }
 
     /** A running service is adopted without a restart. */
     private void manage(BootedMachine machine, String isGuarded) {
         String before = machine.output(INVOCATION);
-        machine.output("quorate ha-manager options --failover-time " + failoverTime());
+        machine.output("quorate ha-manager options --failover-time 20 --lease-in-vms 1");
         machine.output("quorate ha-manager add systemd:web.service");
         machine.await(isGuarded);
         assertThat(machine.output(INVOCATION)).isEqualTo(before);
@@ -80,7 +71,7 @@ class HaUnitsTest extends BootedMachinesTestBase {
     void nothingRunsOrIsArmedUntilTheFirstResource() {
         one.output("! pidof quorate-ha && ! pidof watchdog-mux");
         assertThat(one.watchdogEvents()).isEmpty();
-        manage(one, guarded());
+        manage(one, LEASED);
         assertThat(one.watchdogEvents()).containsExactly("armed");
     }
 
@@ -98,7 +89,7 @@ class HaUnitsTest extends BootedMachinesTestBase {
         assertThat(one.output("systemctl show -p Restart web")).isEqualTo("Restart=no\n");
 
         one.output("ha-manager set systemd:web.service --state started");
-        one.await(INVOCATION + " && " + guarded());
+        one.await(INVOCATION + " && " + LEASED);
     }
 
     @Test
@@ -107,12 +98,12 @@ class HaUnitsTest extends BootedMachinesTestBase {
     void aStoppedManagerEndsTheProtectionAndStaysStopped() {
         String before = one.output(INVOCATION);
         one.output("systemctl stop quorate-ha");
-        one.await("! test -e " + marker());
+        one.await("! test -e " + LEASE_MARKER);
         one.output("systemctl stop watchdog-mux");
         assertThat(one.watchdogEvents()).endsWith("disarmed");
         Deadline.seconds(5).elapse();
         one.output("! systemctl is-active quorate-ha && systemctl start quorate-ha");
-        one.await(guarded());
+        one.await(LEASED);
         assertThat(one.output(INVOCATION)).isEqualTo(before);
     }
 
@@ -124,7 +115,7 @@ class HaUnitsTest extends BootedMachinesTestBase {
         String before = one.output(INVOCATION);
         for (String units : List.of("corosync pve-cluster quorate-ha", "quorate-ha pve-cluster corosync")) {
             one.output("systemctl restart " + units);
-            one.await(guarded());
+            one.await(LEASED);
         }
         assertThat(one.output(INVOCATION)).isEqualTo(before);
         assertThat(one.watchdogEvents()).doesNotContain("expired");
@@ -139,11 +130,11 @@ class HaUnitsTest extends BootedMachinesTestBase {
         assertThat(one.watchdogEvents()).endsWith("disarmed").doesNotContain("expired");
 
         one.bootAgain();
-        assertThat(one.output("cat /root/stops")).isEqualTo(marker() + "\n");
+        assertThat(one.output("cat /root/stops")).isEqualTo(LEASE_MARKER + "\n");
         one.await("systemctl is-active quorate-ha");
-        one.output("! pidof sleep && ! test -e " + marker());
+        one.output("! pidof sleep && ! test -e " + LEASE_MARKER);
         one.output("systemctl unmask corosync && systemctl start corosync");
-        one.await(INVOCATION + " && " + guarded());
+        one.await(INVOCATION + " && " + LEASED);
     }
 
     @Test
@@ -156,7 +147,7 @@ class HaUnitsTest extends BootedMachinesTestBase {
         assertThat(one.output(INVOCATION)).isEqualTo(before);
 
         one.output("systemctl restart web && ha-manager set systemd:web.service --state started");
-        one.await("test -e " + DROP_IN + " && " + guarded());
+        one.await("test -e " + DROP_IN + " && " + LEASED);
     }
 
     @Test
@@ -198,7 +189,7 @@ class HaUnitsTest extends BootedMachinesTestBase {
         assertThat(two.output("umount /dev/watchdog; " + units)).isEqualTo(theirs);
 
         two.output(PROXMOX_HA + " enable && echo 'crs: ha=static' >/etc/pve/datacenter.cfg");
-        two.output(UNITS.replace("MARKER", marker()));
+        two.output(UNITS.replace("MARKER", LEASE_MARKER));
         // This node is in no cluster, and so has no lease.
         manage(two, LOCKED);
         assertThat(two.output("journalctl -u pve-ha-lrm"))

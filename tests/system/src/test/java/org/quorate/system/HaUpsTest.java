@@ -202,42 +202,9 @@ class HaUpsTest extends HaLeaseTestBase {
         assertEachHasStartedOnce(placement, earlierRuns);
     }
 
-    /** The guards' files of the shutdown must not vouch for a later boot, in which the third node may run services by a newer status. */
-    @Test
-    @MachineTestStep(from = "onAUps")
-    @Order(5)
-    void aPowerLossAfterACleanShutdownGetsTheWholeWait() throws IOException {
-        two.output("systemd-run quorate ha-manager shutdown --yes");
-        awaitCleanShutdown("one command");
-        boot(nodes(), UNITS);
-        awaitAllServices();
-
-        nodes().forEach(BootedMachine::pullThePlug);
-        assertThat(boot(List.of(one, two), unitsOfOneAndTwo())).isGreaterThan(COLD_WAIT);
-    }
-
-    /** The guard cannot vouch for the units of the last node, because they run as root and a service was started after them. */
-    @Test
-    @MachineTestStep(from = "onAUps")
-    @Order(6)
-    void aScriptThatStopsTheUnitsByProxmoxsNamesResetsNothing() throws IOException {
-        String script = "systemd-run sh -c 'ha-manager crm-command node-maintenance enable $(hostname);"
-                + " systemctl stop pve-ha-crm pve-ha-lrm watchdog-mux; systemctl poweroff'";
-        one.output("systemd-run --unit by-hand sleep 1d");
-        List.of(two, three).forEach(node -> node.output(script));
-        awaitOff("the script", List.of(two, three));
-        one.output(script);
-        awaitCleanShutdown("the script without quorum");
-
-        int earlierRuns = log.runs().size();
-        boot(nodes(), UNITS);
-        awaitAllServices();
-        assertThat(log.runs()).hasSize(earlierRuns + UNITS.size());
-    }
-
     @Test
     @MachineTestStep(from = "threeNodes")
-    @Order(7)
+    @Order(5)
     void withoutHaResourcesTheGuestsOfAllNodesStopBeforeCephAndTheDeadlineHolds() throws IOException {
         String unit =
                 "systemd-run -p RemainAfterExit=yes -p TimeoutStopSec=infinity --unit %s -p 'ExecStop=/bin/sh -c \"%s\"' true";

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
- * Real services with default options meet each kind of fault on their home, the second machine, to which a rule brings them back. None may
+ * Real services with default options meet faults on their home, the second machine, to which a rule brings them back. None may
  * run twice or lose an acknowledged write, and only an isolation may reset a node, if {@code add} has said so for one of its services.
  */
 @SuppressWarnings("NullAway.Init") // The fields are set when the services are added.
@@ -38,9 +38,6 @@ abstract class HaWorkloadTestBase extends HaLeaseTestBase {
     abstract List<String> databases();
 
     abstract List<String> floatingAddresses();
-
-    /** Returns the Debian packages of the services. */
-    abstract List<String> packages();
 
     /** Prepares the machines, and calls {@link #manage} for each resource. */
     abstract void addWorkloads() throws IOException;
@@ -141,79 +138,7 @@ abstract class HaWorkloadTestBase extends HaLeaseTestBase {
         two.unplug();
     }
 
-    @Test
-    @MachineTestStep(from = "workloads", to = "workloads")
-    @Order(2)
-    void anOutageOfTheSwitchTouchesNothing() throws IOException {
-        List<String> before = instances();
-        nodes().forEach(BootedMachine::unplug);
-        Deadline.seconds(30).elapse();
-        nodes().forEach(BootedMachine::plug);
-        assertSameInstances(before);
-    }
-
-    @Test
-    @MachineTestStep(from = "workloads", to = "workloads")
-    @Order(3)
-    void servicesMoveAfterAPowerLoss() throws IOException {
-        failOver("power loss", () -> {
-            two.pullThePlug();
-            // The network namespace outlives the container, but a machine loses its addresses with its power.
-            floatingAddresses()
-                    .forEach(address -> two.network()
-                            .command("ip", "address", "flush", "to", address)
-                            .output());
-        });
-        two.bootAgain();
-        awaitAtHome();
-    }
-
-    @Test
-    @MachineTestStep(from = "workloads", to = "workloads")
-    @Order(4)
-    void servicesReturnAfterAReboot() throws IOException {
-        reboot();
-        assertThat(two.wasReset()).isFalse();
-        two.bootAgain();
-        awaitAtHome();
-    }
-
-    /** Reboots the home, and returns when it is down. */
-    void reboot() throws IOException {
-        Instant began = Instant.now();
-        two.output("systemd-run --on-active=1 --timer-property=AccuracySec=1ms systemctl reboot");
-        Deadline.seconds(45).await(two + " to shut down", () -> !two.isOn(), two::journal);
-        note("  " + two + " is down after " + secondsBetween(began, Instant.now()) + " s");
-    }
-
-    @Test
-    @MachineTestStep(from = "workloads", to = "workloads")
-    @Order(5)
-    void anUpgradeOfQuorateTouchesNothing() throws IOException {
-        List<String> before = instances();
-        // dpkg replaces the files and runs the maintainer scripts exactly as it does for a newer version.
-        two.output("apt-get install -y --reinstall /media/quorate.deb");
-        assertSameInstances(before);
-    }
-
-    @Test
-    @MachineTestStep(from = "workloads", to = "workloads")
-    @Order(6)
-    void anUpgradeOfTheServicesSucceedsAndMovesNothing() throws IOException {
-        String upgrade = "apt-get install -y --reinstall " + String.join(" ", packages());
-        List<String> before = instances();
-        three.output(upgrade);
-        awaitAtHome();
-        assertThat(instances()).isEqualTo(before);
-
-        two.output(upgrade);
-        awaitAtHome();
-        assertThat(log.runs().stream().skip(before.size()))
-                .isNotEmpty()
-                .allMatch(run -> run.node().equals(two.toString()));
-    }
-
-    private void failOver(String fault, Runnable cause) throws IOException {
+    void failOver(String fault, Runnable cause) throws IOException {
         int earlierRuns = log.runs().size();
         Instant began = Instant.now();
         cause.run();
@@ -223,13 +148,6 @@ abstract class HaWorkloadTestBase extends HaLeaseTestBase {
                 .skip(earlierRuns)
                 .forEach(run -> note("  " + fault + ": " + run.service() + " runs on " + run.node() + " after "
                         + secondsBetween(began, run.first()) + " s"));
-    }
-
-    private void assertSameInstances(List<String> before) throws IOException {
-        // A manager that has misjudged the event acts only when it has the quorum again, and its next round.
-        Deadline.seconds(20).elapse();
-        awaitAtHome();
-        assertThat(log.runs().stream().skip(before.size())).as("new instances").isEmpty();
     }
 
     void awaitAtHome() throws IOException {

@@ -14,8 +14,6 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("soak")
 class LatestReleaseUpgradeTest extends HaLeaseTestBase {
-    private static final String OLD_RELEASE = "e610bb748";
-
     @Override
     String clusterOptions() {
         return DEFAULT_TIMES;
@@ -29,8 +27,15 @@ class LatestReleaseUpgradeTest extends HaLeaseTestBase {
     /** The shared disks have the new release. */
     @Override
     void threeNodes() throws IOException {
-        Files.copy(MachinePool.packageOf(OLD_RELEASE), room.media().resolve("old.deb"));
+        Files.copy(MachinePool.packageOf(previousRelease()), room.media().resolve("old.deb"));
         createThreeNodes();
+    }
+
+    /** Returns the abbreviated commit, by which the cached package is named. */
+    private static String previousRelease() {
+        String versionAndCommit =
+                ExternalCommand.of("../../packaging/previous-release").output();
+        return versionAndCommit.split(" ", 2)[1].substring(0, 9);
     }
 
     @Test
@@ -39,7 +44,7 @@ class LatestReleaseUpgradeTest extends HaLeaseTestBase {
         ReleaseDirectory.provide(room, MachinePool::debianPackage);
         List<String> before = instances();
 
-        UpgradeUnderWrites.run(room, true, this::upgrade);
+        UpgradeUnderWrites.run(room, this::upgrade);
 
         assertThat(instances()).isEqualTo(before);
         assertNothingWasContained();
@@ -58,7 +63,7 @@ class LatestReleaseUpgradeTest extends HaLeaseTestBase {
         room.machine(3).await("grep -xE '[a-z2-7]{20}' /etc/pve/cluster-id");
         String id = room.machine(3).output("cat /etc/pve/cluster-id");
 
-        UpgradeUnderWrites.run(room, true, node -> install(node, "--allow-downgrades /media/old.deb", "old.deb"));
+        UpgradeUnderWrites.run(room, node -> install(node, "--allow-downgrades /media/old.deb", "old.deb"));
 
         assertThat(instances()).isEqualTo(before);
         assertNothingWasContained();

@@ -32,7 +32,9 @@ class NewerProxmoxScriptsTest {
         this.root = root;
         write("var/lib/dpkg/status", "");
         write("usr/share/quorate/followed-versions", Files.readString(TABLE));
-        write(BIN + "proving-node", "#!/bin/sh\necho proving-node \"$1\"\n");
+        write(
+                BIN + "rm",
+                "#!/bin/sh\ncase $* in *quorate.conf) echo drop-ins are restored ;; *) exec /bin/rm \"$@\" ;; esac\n");
         write(BIN + "systemctl", "#!/bin/sh\necho not-found\n");
         copyScript("newer-packages", BIN);
         copyScript("proxmox-ha", BIN);
@@ -91,7 +93,7 @@ class NewerProxmoxScriptsTest {
                 DPKG + "-i " + build("pve-cluster", "9.1.6") + build("pve-ha-manager", "5.2.0")
                         + build("corosync", "3.1.10-pve3"));
         assertThat(install("quorate-proxmox", "1"))
-                .contains("proving-node configure")
+                .contains("drop-ins are restored")
                 .doesNotContain("quorate: ");
     }
 
@@ -106,8 +108,8 @@ class NewerProxmoxScriptsTest {
         assertThat(install(name, newer))
                 .containsOnlyOnce("is newer than")
                 .contains("quorate: " + name + ' ' + newer + " is newer than " + followed, "'quorate doctor'")
-                .doesNotContain("proving-node");
-        assertThat(install("quorate-proxmox", "2")).contains(newer + " is newer", "proving-node configure");
+                .doesNotContain("drop-ins are restored");
+        assertThat(install("quorate-proxmox", "2")).contains(newer + " is newer", "drop-ins are restored");
     }
 
     @Test

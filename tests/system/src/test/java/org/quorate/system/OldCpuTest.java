@@ -187,20 +187,8 @@ class OldCpuTest extends InteropTest {
             machine.output("/usr/lib/quorate/ocf/" + program + " - root -c true");
             programsRun.add(program);
         }
-        machine.output("/usr/lib/quorate/bin/shorten-leases deconfigure");
-        programsRun.add("shorten-leases");
-        machine.output("/usr/lib/quorate/bin/convert-negative-rules /nonexistent");
-        programsRun.add("convert-negative-rules");
-        machine.output("/usr/lib/quorate/bin/delete-guest-checks /nonexistent");
-        programsRun.add("delete-guest-checks");
-        machine.output("/usr/lib/quorate/bin/reveal-ha-secrets /nonexistent");
-        programsRun.add("reveal-ha-secrets");
         machine.output("/usr/lib/quorate/bin/dlm-obstacle");
         programsRun.add("dlm-obstacle");
-        machine.output("/usr/lib/quorate/bin/hold-corosync configure");
-        programsRun.add("hold-corosync");
-        machine.output("/usr/lib/quorate/bin/proving-node configure");
-        programsRun.add("proving-node");
         TOOLS.entrySet().parallelStream().forEach(tool -> run(machine, tool.getKey(), tool.getValue()));
     }
 

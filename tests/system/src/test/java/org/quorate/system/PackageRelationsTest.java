@@ -162,13 +162,7 @@ class PackageRelationsTest extends BootedMachinesTestBase {
         assertThat(one.output(
                         "echo '{\"quorate\":{\"guard\":\"leased\"}}' >/etc/pve/local/lrm_status && " + leaseObstacle))
                 .isEqualTo("node pvhp1 may still have a lease\n");
-        assertThat(one.output("""
-                rm /etc/pve/local/lrm_status; mkdir -p /etc/pve/ha; echo 'vm: 100' >/etc/pve/ha/resources.cfg
-                printf 'node-affinity: off\\n resources vm:100\\n nodes gone\\n affinity negative\\n' >/etc/pve/ha/rules.cfg
-                /usr/lib/quorate/bin/convert-negative-rules /etc/pve && cat /etc/pve/ha/rules.cfg
-                """))
-                .contains("is now a positive rule for pvhp1", "nodes pvhp1")
-                .doesNotContain("affinity negative");
+        one.output("rm /etc/pve/local/lrm_status");
     }
 
     /**

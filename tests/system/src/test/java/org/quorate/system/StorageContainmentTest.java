@@ -125,16 +125,6 @@ class StorageContainmentTest {
         assertContained(Cut.ALL_NETWORKS, CACHED);
     }
 
-    /** No other node can reach the disk, so the pool may go on writing. */
-    @Test
-    void zfsOnALocalDiskNeedsNoReset() throws IOException {
-        start("zfs-local", "start_guard");
-
-        assertThat(announcement).isEmpty();
-        assertThat(isolate(Cut.ALL_NETWORKS, DIRECT).wasReset()).isFalse();
-        assertThat(isolate(Cut.ALL_NETWORKS, CACHED).wasReset()).isFalse();
-    }
-
     @Test
     void zfsOnASharedDiskThatIsCutOffToo() throws IOException {
         start("zfs-shared", "start_guard");

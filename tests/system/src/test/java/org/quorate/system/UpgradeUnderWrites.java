@@ -12,25 +12,29 @@ final class UpgradeUnderWrites {
 
     private UpgradeUnderWrites() {}
 
-    /**
-     * Asserts that no write fails or is lost, and that no other node loses quorum.
-     *
-     * @param provesFacts whether the old release proves the authkey to the doctor
-     */
-    static void run(MachinePool room, boolean provesFacts, Consumer<BootedMachine> upgrade) {
-        int old = room.all().size();
+    /** Asserts that no write fails or is lost, that no other node loses quorum, and that the two releases answer each other. */
+    static void run(MachinePool room, Consumer<BootedMachine> upgrade) {
+        BootedMachine last = room.all().getLast();
         for (BootedMachine node : room.all()) {
             upgradeOne(room, node, upgrade);
-            old--;
-            node.await(
-                    "setpriv --reuid nobody quorate doctor --cluster >/tmp/doctor; grep 'on 3 of 3 nodes' /tmp/doctor"
-                            + " && [ $(grep -c genuine /tmp/doctor) = " + (provesFacts ? 0 : old) + " ]");
+            awaitAnswersToTheDoctor(node);
+            if (!node.equals(last)) {
+                awaitAnswersToTheDoctor(last);
+                node.await("pvesh get /nodes/" + last + "/time");
+                last.await("pvesh get /nodes/" + node + "/time");
+            }
         }
         room.machine(2).output("pvecm updatecerts && ssh -o BatchMode=yes 10.77.1.3 true");
-        // An old certificate may name only the first address, and the service checks that once a minute.
+        // The service checks once a minute that its certificate names each address.
         room.machine(1)
                 .output(
                         "timeout 90 sh -c 'until curl -fs --cacert /etc/pve/pve-root-ca.pem https://10.77.1.1:8006/metrics; do sleep 2; done'");
+    }
+
+    /** Without root, the doctor cannot fall back to ssh. */
+    private static void awaitAnswersToTheDoctor(BootedMachine node) {
+        node.await("setpriv --reuid nobody quorate doctor --cluster >/tmp/doctor; cat /tmp/doctor;"
+                + " grep -q 'on 3 of 3 nodes' /tmp/doctor && ! grep -E 'genuine|authenticated|authkey' /tmp/doctor");
     }
 
     private static void upgradeOne(MachinePool room, BootedMachine upgraded, Consumer<BootedMachine> upgrade) {

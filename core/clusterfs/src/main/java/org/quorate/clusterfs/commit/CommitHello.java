@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.Decoded;
 
@@ -15,18 +14,15 @@ import org.quorate.clusterfs.message.Decoded;
  * @param authority the grounds on which the group may write, in the sender's view
  * @param promised the number that the next term must exceed; at least that of the last term that the sender promised
  * @param logged for each member, the sequence number of its last message that the sender has put into its log
- * @param lastTerm null if the sender is an earlier release, which keeps neither this record nor a lineage
  * @param witness the ID of the record that the sender promises to use before it goes on alone; 0 if there is none
- * @param discountsRefusals whether the sender knows that a pending change is no write once another member has refused it
  */
 public record CommitHello(
         WriteAuthority authority,
         long promised,
         CommitLogState log,
         Map<CpgProcessId, Long> logged,
-        @Nullable LastTerm lastTerm,
-        long witness,
-        boolean discountsRefusals) {
+        LastTerm lastTerm,
+        long witness) {
 
     /** Copies the map. */
     public CommitHello {
@@ -42,10 +38,12 @@ public record CommitHello(
         new TreeMap<>(logged)
                 .forEach((member, count) ->
                         writer.u32(member.nodeId()).u32(member.pid()).u64(count));
-        if (lastTerm != null) {
-            writer.lineage(log.lineage()).lastTerm(lastTerm).u64(witness).u8(discountsRefusals ? 1 : 0);
-        }
-        return writer.toBytes();
+        // Without the last byte, release 1.1.1 would count a refused change as a write, and choose another leader.
+        return writer.lineage(log.lineage())
+                .lastTerm(lastTerm)
+                .u64(witness)
+                .u8(1)
+                .toBytes();
     }
 
     public static Decoded<CommitHello> decode(byte[] bytes) {
@@ -59,15 +57,14 @@ public record CommitHello(
                     promised,
                     log.withLineage(CommitLogCodec.lineage(in)),
                     logged,
-                    in.hasRemaining() ? CommitLogCodec.lastTerm(in) : null,
-                    in.hasRemaining() ? in.getLong() : 0,
-                    in.hasRemaining() && in.get() != 0);
+                    CommitLogCodec.lastTerm(in),
+                    in.getLong());
         });
     }
 
     /** Returns whether the sender has been in a quorate group ever since it had that group's tree. */
     public boolean isCurrent() {
-        return lastTerm != null && lastTerm.standing() == LastTerm.Standing.CURRENT;
+        return lastTerm.standing() == LastTerm.Standing.CURRENT;
     }
 
     private static Map<CpgProcessId, Long> logged(ByteBuffer in) {

@@ -33,7 +33,6 @@ public final class CommitLogRecovery {
 
     private final List<CommitLogState> logs;
     private final List<CommitLogState> withoutLog;
-    private final boolean discountsRefusals;
 
     /** The trees whose last changes a majority has lost in a power failure, and has written others in place of. */
     private final Set<TreeVersion> superseded = new HashSet<>();
@@ -44,15 +43,9 @@ public final class CommitLogRecovery {
      * @param logs the logs of the members that have one, in ascending order of member; at least one
      * @param others the trees of the members that have no commit log
      * @param current the trees of the members that come from a quorate group, which no tree on a disk supersedes
-     * @param discountsRefusals whether every member does; otherwise they would choose different leaders
      */
-    public CommitLogRecovery(
-            List<CommitLogState> logs,
-            Collection<TreeVersion> others,
-            Set<TreeVersion> current,
-            boolean discountsRefusals) {
+    public CommitLogRecovery(List<CommitLogState> logs, Collection<TreeVersion> others, Set<TreeVersion> current) {
         this.logs = List.copyOf(logs);
-        this.discountsRefusals = discountsRefusals;
         this.withoutLog =
                 others.stream().map(tree -> CommitLogState.unknown(tree, null)).toList();
         logs.stream()
@@ -81,7 +74,7 @@ public final class CommitLogRecovery {
     private boolean isSuperseded(CommitLogState log) {
         return logs.stream()
                 .filter(other -> !other.tree().equals(log.tree()) && !TreeFork.isPresentAndForced(other.fork()))
-                .anyMatch(other -> TreeLineage.supersedes(discountsRefusals ? withoutRefused(other) : other, log));
+                .anyMatch(other -> TreeLineage.supersedes(withoutRefused(other), log));
     }
 
     /**

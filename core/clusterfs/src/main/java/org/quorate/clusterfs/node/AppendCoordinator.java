@@ -40,10 +40,6 @@ final class AppendCoordinator {
     private static final int ANNOUNCED = 1 << 30;
     /** The offset bits which report that the sender's append with this number is done. */
     private static final int DONE = ANNOUNCED | 1 << 28;
-    /**
-     * Earlier releases send this to take the first turn, if it has this number, away from a process that has stalled.
-     */
-    private static final int PASSED_OVER = ANNOUNCED | 2 << 28;
 
     private static final int NUMBERS = (1 << 28) - 1;
 
@@ -190,16 +186,10 @@ final class AppendCoordinator {
     }
 
     private void turnDelivered(TreePath path, int kind, Turn turn) {
-        Deque<Turn> turns = files.get(path);
-        switch (kind) {
-            case ANNOUNCED -> announced(path, turn);
-            case PASSED_OVER -> {
-                Turn first = turns == null ? null : turns.peek();
-                if (first != null && first.number() == turn.number()) {
-                    releaseTurn(path, first);
-                }
-            }
-            default -> releaseTurn(path, turn);
+        if (kind == ANNOUNCED) {
+            announced(path, turn);
+        } else {
+            releaseTurn(path, turn);
         }
     }
 

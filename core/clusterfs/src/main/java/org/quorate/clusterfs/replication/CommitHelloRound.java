@@ -54,7 +54,7 @@ final class CommitHelloRound {
         hellos.put(sender, hello);
         // With lowered votes the operator has declared the other nodes dead, so waiting for them would defeat the
         // command.
-        if (tracksTerms() && announced().compareTo(WriteAuthority.FORCED) > 0) {
+        if (hellos.size() == members.size() && announced().compareTo(WriteAuthority.FORCED) > 0) {
             newerFilesOn = staleFiles().awaited(reach(), announced() == WriteAuthority.MAJORITY);
         }
         return isComplete();
@@ -99,14 +99,9 @@ final class CommitHelloRound {
         return !others.isEmpty();
     }
 
-    /** Returns whether all members keep their last term and their tree's lineage, and answer requests to sync. */
-    boolean tracksTerms() {
-        return hellos.size() == members.size() && hellos.values().stream().allMatch(hello -> hello.lastTerm() != null);
-    }
-
     private StaleFilesRule staleFiles() {
         Map<Integer, LastTerm> present = new HashMap<>();
-        hellos.forEach((member, hello) -> present.put(member.nodeId(), lastTermOf(hello)));
+        hellos.forEach((member, hello) -> present.put(member.nodeId(), hello.lastTerm()));
         return new StaleFilesRule(present);
     }
 
@@ -136,7 +131,8 @@ final class CommitHelloRound {
     /** Returns the nodes whose disks may still show the term of a minority. */
     List<Integer> withMinorityOnDisk() {
         return hellos.entrySet().stream()
-                .filter(hello -> lastTermOf(hello.getValue())
+                .filter(hello -> hello.getValue()
+                        .lastTerm()
                         .uninformed()
                         .contains(hello.getKey().nodeId()))
                 .map(hello -> hello.getKey().nodeId())
@@ -146,14 +142,16 @@ final class CommitHelloRound {
     /** Returns the ID of the witness that all members promise to use; 0 if there is none. */
     long witness() {
         Set<Long> named = hellos.values().stream().map(CommitHello::witness).collect(Collectors.toSet());
-        return tracksTerms() && named.size() == 1 ? named.iterator().next() : 0;
+        return hellos.size() == members.size() && named.size() == 1
+                ? named.iterator().next()
+                : 0;
     }
 
     /** Returns the nodes whose disks show a witness that this term does not use. */
     List<Integer> withFormerWitness() {
         return hellos.entrySet().stream()
-                .filter(hello -> lastTermOf(hello.getValue()).witness().id() != 0)
-                .filter(hello -> lastTermOf(hello.getValue()).witness().id() != witness())
+                .filter(hello -> hello.getValue().lastTerm().witness().id() != 0)
+                .filter(hello -> hello.getValue().lastTerm().witness().id() != witness())
                 .map(hello -> hello.getKey().nodeId())
                 .toList();
     }
@@ -188,18 +186,15 @@ final class CommitHelloRound {
     private CommitLogRecovery recovery() {
         if (recovery == null) {
             recovery = new CommitLogRecovery(
-                    hellos.keySet().stream().map(this::logOf).toList(),
-                    others.values(),
-                    currentTrees(),
-                    hellos.values().stream().allMatch(CommitHello::discountsRefusals));
+                    hellos.keySet().stream().map(this::logOf).toList(), others.values(), currentTrees());
         }
         return recovery;
     }
 
-    /** Returns a member's log. It has a lineage only if every member can take lineages into account. */
+    /** Returns a member's log. It has a lineage only if no member is Proxmox's pmxcfs, which ignores lineages. */
     private CommitLogState logOf(CpgProcessId member) {
         CommitLogState log = Objects.requireNonNull(hellos.get(member)).log();
-        return tracksTerms() ? log : log.withLineage(TreeLineage.UNKNOWN);
+        return isMixed() ? log.withLineage(TreeLineage.UNKNOWN) : log;
     }
 
     /** Returns the lineage of the leader's tree, as it was before this exchange. */
@@ -256,7 +251,7 @@ final class CommitHelloRound {
     }
 
     private TreeLineage lineageInTerm(CommitLogState log) {
-        if (!tracksTerms()) {
+        if (isMixed()) {
             return TreeLineage.UNKNOWN;
         }
         // With two_node, A and B each write alone, and use the same version numbers. So a minority's term is recorded
@@ -283,10 +278,6 @@ final class CommitHelloRound {
     private boolean completesPromisedRecovery() {
         return authority() == WriteAuthority.QUORUM
                 && currentTrees().isEmpty()
-                && hellos.values().stream().map(CommitHelloRound::lastTermOf).anyMatch(LastTerm::isOpen);
-    }
-
-    private static LastTerm lastTermOf(CommitHello hello) {
-        return Objects.requireNonNullElse(hello.lastTerm(), LastTerm.NONE);
+                && hellos.values().stream().map(CommitHello::lastTerm).anyMatch(LastTerm::isOpen);
     }
 }

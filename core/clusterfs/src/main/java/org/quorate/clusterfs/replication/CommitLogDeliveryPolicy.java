@@ -417,8 +417,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
                                 log.state(),
                                 logged,
                                 last,
-                                witness.offerWith(last),
-                                true)
+                                witness.offerWith(last))
                         .encode());
     }
 
@@ -563,7 +562,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         lastTerm.promise(round, rings.take());
         isPromised = true;
         fsync.promised(round);
-        if (!round.tracksTerms() || !(isJoinedMinority || round.currentTrees().isEmpty())) {
+        if (round.isMixed() || !(isJoinedMinority || round.currentTrees().isEmpty())) {
             offerState();
             return;
         }
@@ -647,7 +646,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     public void allSynced() {
         areAllSynced = true;
         if (phase == Phase.TERM) {
-            fsync.open(round.tracksTerms());
+            fsync.open(true);
             store(committer::open);
             followWitness();
         } else if (phase == Phase.MIXED) {

@@ -85,8 +85,9 @@ final class LastTermTracker {
             note(new TermEvent.Overridden());
         }
         note(
-                round.tracksTerms()
-                        ? new TermEvent.Promised(
+                round.isMixed()
+                        ? new TermEvent.Mixed()
+                        : new TermEvent.Promised(
                                 round.term().number(),
                                 machine.members().nodeIds(),
                                 version,
@@ -97,8 +98,7 @@ final class LastTermTracker {
                                 Set.copyOf(round.withMinorityOnDisk()),
                                 log.term().isOfMajority(),
                                 round.witness(),
-                                !quorum.isRingWithoutQuorum())
-                        : new TermEvent.Mixed());
+                                !quorum.isRingWithoutQuorum()));
         log.promise(round.term().number(), state.last());
     }
 

@@ -22,8 +22,8 @@ import org.quorate.clusterfs.tree.Result;
 
 /**
  * Carries out fsync: it asks the members to sync the changes up to a position, and answers the caller when every group
- * that may write after a power failure includes one of the disks that have them. In a group with Proxmox's pmxcfs or a
- * preview, it can only sync this node's disk.
+ * that may write after a power failure includes one of the disks that have them. In a group with Proxmox's pmxcfs, it
+ * can only sync this node's disk.
  */
 final class QuorumSync {
     /** After this many ticks, a caller stops waiting for the disks that safety does not require. */
@@ -72,7 +72,7 @@ final class QuorumSync {
 
     private boolean isOpen;
 
-    /** Whether some member is of a release that knows no requests to sync, so that only this node's disk is awaited. */
+    /** Whether some member is Proxmox's pmxcfs, which knows no requests to sync, so that only this node's disk is awaited. */
     private boolean isLocal;
 
     QuorumSync(

@@ -22,7 +22,7 @@ public record ReplicationProgress(
         boolean waitsForCorosync,
         long unchangedSeconds,
         List<Integer> newerFilesOn) {
-    /** Creates the progress of a member, with the components that release 1.0.0 has. */
+    /** Creates the progress of a member that has nothing else to report. */
     public ReplicationProgress(
             SyncMode mode,
             long stalledSeconds,

@@ -23,11 +23,7 @@ class CommitLogRecoveryTest {
     }
 
     private static long leadingVersion(CommitLogState... logs) {
-        return leadingVersion(true, logs);
-    }
-
-    private static long leadingVersion(boolean discountsRefusals, CommitLogState... logs) {
-        return new CommitLogRecovery(List.of(logs), List.of(), Set.of(), discountsRefusals)
+        return new CommitLogRecovery(List.of(logs), List.of(), Set.of())
                 .best()
                 .orElseThrow()
                 .tree()
@@ -52,9 +48,6 @@ class CommitLogRecoveryTest {
         assertThat(leadingVersion(pending, refused, longer)).isEqualTo(400);
         assertThat(leadingVersion(pending, pending, longer))
                 .as("it may have been acknowledged")
-                .isEqualTo(200);
-        assertThat(leadingVersion(false, pending, refused, longer))
-                .as("with a member of 1.0.0")
                 .isEqualTo(200);
     }
 

@@ -131,26 +131,22 @@ class CommitLogTest {
         }
     }
 
-    /** The release 5ef074ef wrote both files after the same steps. */
+    /** The release 5ef074ef wrote the file after the same steps. */
     @Test
-    void theFileAndTheHelloOfVersion1AreRead() throws Exception {
+    void theFileOfVersion1IsRead() throws Exception {
         receive("a", "b");
         log.confirm(2);
         applyFirst();
         log.markApplied();
         storage.replace(resource("commit-log-version-1"));
-        byte[] hello = resource("hello-version-1");
 
         assertRestartsAs(log.ack(), 1);
         assertThat(restarted().lastTerm()).isEqualTo(LastTerm.NONE);
-        assertThat(CommitHello.decode(hello).orThrow().lastTerm()).isNull();
-        assertThat(new CommitHello(WriteAuthority.MAJORITY, 7, log.state(), Map.of(), LastTerm.NONE, 0, true).encode())
-                .startsWith(hello);
     }
 
-    /** The release d05a687e wrote both files. It ignores what follows the fields that it knows. */
+    /** The release d05a687e wrote the file. */
     @Test
-    void theFileAndTheHelloOfVersion2AreReadWithoutAWitness() throws Exception {
+    void theFileOfVersion2IsReadWithoutAWitness() throws Exception {
         LastTerm last = new LastTerm(
                 9,
                 Set.of(1, 2),
@@ -161,11 +157,8 @@ class CommitLogTest {
                 LastTerm.Standing.CURRENT,
                 LastTerm.Witness.NONE);
         storage.replace(resource("commit-log-version-2"));
-        CommitHello hello = CommitHello.decode(resource("hello-version-2")).orThrow();
 
         assertThat(restarted().lastTerm()).isEqualTo(last);
-        assertThat(hello).isEqualTo(new CommitHello(WriteAuthority.MAJORITY, 9, hello.log(), Map.of(), last, 0, false));
-        assertThat(hello.encode()).startsWith(resource("hello-version-2"));
     }
 
     @Test
@@ -289,8 +282,7 @@ class CommitLogTest {
                         4,
                         LastTerm.Standing.CURRENT,
                         new LastTerm.Witness(6, 8, true)),
-                6,
-                true);
+                6);
         assertThat(CommitHello.decode(hello.encode()).orThrow().encode()).isEqualTo(hello.encode());
         byte[] file = storage.read();
         Random random = new Random(1);
@@ -300,7 +292,7 @@ class CommitLogTest {
             if (CommitHello.decode(damaged(hello.encode(), random))
                     instanceof Decoded.Value<CommitHello>(CommitHello decoded)) {
                 CommitLogState state = decoded.log();
-                assertThat(new CommitLogRecovery(List.of(state, log.state()), List.of(), Set.of(), true)
+                assertThat(new CommitLogRecovery(List.of(state, log.state()), List.of(), Set.of())
                                 .continuing(state)
                                 .tree())
                         .isEqualTo(state.tree());

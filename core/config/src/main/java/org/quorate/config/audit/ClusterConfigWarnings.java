@@ -110,13 +110,6 @@ final class ClusterConfigWarnings {
                             + " ms: every lost token causes a membership change",
                     "Remove the line");
         }
-        if (values.number(TotemKeys.TOKEN_LINGER_MS) > 0) {
-            warn(
-                    WarningCode.TOKEN_LINGER.with(),
-                    TotemKeys.TOKEN_LINGER_MS,
-                    "With token_linger, a partitioned node can deliver messages that no other node has, which is unsafe for Pacemaker and dlm",
-                    "Write 'token_linger: 0', unless you know that no client treats delivery as an acknowledgement");
-        }
     }
 
     private void quorum() {

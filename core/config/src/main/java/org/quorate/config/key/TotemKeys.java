@@ -20,9 +20,6 @@ public final class TotemKeys {
      */
     public static final int MIN_SILENCE_MS = 500;
 
-    /** The maximum {@code token_linger}, which is a third of the shortest token timeout. */
-    private static final int MAX_LINGER_MS = 10;
-
     // ---- Keys that are only read at startup
 
     public static final ConfigKey VERSION = TOTEM.u32("version")
@@ -290,14 +287,8 @@ public final class TotemKeys {
                     "Quorate only, among Quorate nodes on knet: up to this many packets, and at most half of those of one "
                             + "token visit, are sent after the token has been forwarded");
 
-    public static final ConfigKey TOKEN_LINGER_MS = TOTEM.millis("token_linger")
-            .byDefault(0)
-            .range("0 to " + MAX_LINGER_MS)
-            .check(TotemKeys::checkLinger)
-            .means("Quorate only, among Quorate nodes on knet: how long the only sender may hold the token; "
-                    + "unsafe for clients that treat delivery as an acknowledgement");
-
     static {
+        TOTEM.millis("token_linger").ignored().means("no effect");
         TOTEM.u32("nodeid").ignored().means("no effect; ids are in the node list");
         TOTEM.text("cluster_uuid").ignored().means("no effect; pcs writes it");
         for (String name : List.of(
@@ -335,13 +326,6 @@ public final class TotemKeys {
         return percent <= 100
                 ? null
                 : "The token warning parameter (" + (int) percent + "%) must be between 0 (disabled) and 100.";
-    }
-
-    private static @Nullable String checkLinger(long ms, ConfigKeyValues unused) {
-        return ms <= MAX_LINGER_MS
-                ? null
-                : "The token_linger parameter (" + ms + " ms) may not be greater than (" + MAX_LINGER_MS
-                        + " ms): the other nodes would consider the token lost.";
     }
 
     private static @Nullable String checkSilence(long ms, ConfigKeyValues unused) {

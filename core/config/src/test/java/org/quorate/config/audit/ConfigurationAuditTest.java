@@ -119,7 +119,7 @@ final class ConfigurationAuditTest {
             cluster_name: lab | version: 2               | WARNING 3 .*is also set in line 2;
             cluster_name: lab | block_unlisted_ips: off  | WARNING 3 'off' is not understood
             cluster_name: lab | consensus: 1000          | WARNING 3 consensus is below
-            cluster_name: lab | token_linger: 3          | WARNING 3 .*unsafe for Pacemaker and dlm
+            cluster_name: lab | token_linger: 3          | WARNING 3 .*has no effect
             secauth: on       | secauth: off             | WARNING 2 Packets are neither encrypted nor authenticated
             10.20.0.3         | 10.20.0.2                | CLUSTER_ERROR 21 .*address 10.20.0.2 twice
             10.20.0.3         | localhost                | WARNING 21 .*loopback

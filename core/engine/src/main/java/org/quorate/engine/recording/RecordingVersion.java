@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * behavior in format 2, and 1 is behavior 2 in format 1.
  *
  * @param format how the file is encoded; a program that knows it can show the recording
- * @param behavior how the node reacts to its inputs; a program that knows it can also replay the recording
+ * @param behavior how the node reacts to its inputs; a program that has the same can also replay the recording
  */
 record RecordingVersion(int format, int behavior) {
     /** The version that this program writes. The behavior must grow when the same inputs give other outputs. */
@@ -74,6 +74,10 @@ record RecordingVersion(int format, int behavior) {
 
     byte[] firstLine() {
         return (MAGIC + layout() + "\n").getBytes(StandardCharsets.US_ASCII);
+    }
+
+    boolean hasCurrentBehavior() {
+        return behavior == CURRENT.behavior;
     }
 
     /** Returns whether the first block begins with a byte that says whether payloads are included. If not, they are. */

@@ -41,8 +41,7 @@ public final class Replay {
      * behavior this program cannot reproduce. Its inputs, log lines and events can still be read.
      */
     public static boolean canOnlyShow(Recording recording) {
-        return !recording.hasStart()
-                || ReplayedNode.policyOf(recording.origin().version()).isEmpty();
+        return !recording.hasStart() || !recording.origin().version().hasCurrentBehavior();
     }
 
     /**

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.base.StatusCode;
@@ -16,8 +15,6 @@ import org.quorate.engine.LocalClient;
 import org.quorate.engine.Node;
 import org.quorate.engine.NodeDependencies;
 import org.quorate.engine.NodeInput;
-import org.quorate.engine.NodePolicy;
-import org.quorate.engine.recording.legacy.LegacyPolicies;
 import org.quorate.knet.crypto.PacketProtection;
 
 /**
@@ -69,7 +66,10 @@ final class ReplayedNode {
         }
         RecordingHeader recordingHeader = recording.origin();
         RecordingVersion version = recordingHeader.version();
-        NodePolicy policy = policyOf(version).orElseThrow(() -> unknownBehavior(version));
+        if (!version.hasCurrentBehavior()) {
+            throw new ImpossibleReplayException("another version wrote this recording (layout " + version.layout()
+                    + "), and this one may decide differently; its inputs and events can still be shown");
+        }
         ReplayDivergenceTracker whileReading = new ReplayDivergenceTracker();
         ReplayedHostEnvironment machine = new ReplayedHostEnvironment(whileReading);
         machine.expect(recordingHeader.host());
@@ -84,27 +84,12 @@ final class ReplayedNode {
                 throw new ImpossibleReplayException(
                         "this version of the program refuses the configuration: " + refused.text());
             case ConfigurationResult.Accepted accepted ->
-                new ReplayedNode(recordingHeader, policy, accepted, source, clients, watcher, logText);
+                new ReplayedNode(recordingHeader, accepted, source, clients, watcher, logText);
         };
-    }
-
-    /** Returns the policy with which a node behaves like the recorded one, if this program has it. */
-    static Optional<NodePolicy> policyOf(RecordingVersion version) {
-        return version.behavior() == RecordingVersion.CURRENT.behavior()
-                ? Optional.of(NodePolicy.LIVE)
-                : LegacyPolicies.of(version.behavior());
-    }
-
-    private static ImpossibleReplayException unknownBehavior(RecordingVersion version) {
-        String writer =
-                version.behavior() > RecordingVersion.CURRENT.behavior() ? "a later version" : "a development build";
-        return new ImpossibleReplayException(writer + " wrote this recording (layout " + version.layout()
-                + "), and this program behaves differently; its inputs and events can still be shown");
     }
 
     private ReplayedNode(
             RecordingHeader recordingHeader,
-            NodePolicy policy,
             ConfigurationResult.Accepted accepted,
             ReplayedCompressionCodecs.Source source,
             RecordedClientReplayer.Factory factory,
@@ -126,8 +111,7 @@ final class ReplayedNode {
                         outputs,
                         (parameters, random) -> new ReplayedProtection(parameters),
                         codecs,
-                        recorder,
-                        policy));
+                        recorder));
         clients = factory.create(node, () -> nanos);
         outputs.connect(clients::end);
     }

@@ -134,16 +134,19 @@ public final class Crm {
         }
         changeState(refreshed);
         work(refreshed);
-        if (demand == Demand.WORK && !ended && env.policy().demandsProof()) {
-            placeSecrets();
+        if (demand == Demand.WORK
+                && !ended
+                && state == State.MASTER
+                && env.policy().demandsProof()) {
+            concealSecrets();
         }
         scheduler.follow(master == null ? new ManagerStatus() : master.status());
         return env.restOfRound(start, state == State.MASTER);
     }
 
-    private void placeSecrets() {
+    private void concealSecrets() {
         try {
-            env.store().placeSecrets(state == State.MASTER);
+            env.store().concealSecrets();
         } catch (HaException failure) {
             log.warn("unable to move the secrets of the resources, trying again in the next round - "
                     + failure.getMessage());

@@ -252,7 +252,7 @@ final class PowerFencing {
      * that its peer need not take its reboot for a cut, and switch it off first.
      */
     private boolean staysOutOfRace(String node, LrmStatus lrm) {
-        return lrm.mode() == LrmMode.MAINTENANCE && lrm.sparesPeerInMaintenance() && status.activeServicesOf(node) == 0;
+        return lrm.mode() == LrmMode.MAINTENANCE && lrm.isByQuorate() && status.activeServicesOf(node) == 0;
     }
 
     /** Nobody fences such a node, but after a restart its peer starts services only if it knows that the node is off. */

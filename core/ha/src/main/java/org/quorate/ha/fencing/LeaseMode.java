@@ -289,13 +289,12 @@ public final class LeaseMode {
     }
 
     /**
-     * Returns whether the status is by Proxmox's master or that of an earlier release. A missing version does not prove that. A master of
-     * this release gives none either until it has heard the other nodes, or while it may have old files.
+     * Returns whether the status is by Proxmox's master. A missing version does not prove that. Quorate's master gives none either until
+     * it has heard the other nodes, or while it may have old files.
      */
-    public boolean isByEarlierMaster(ManagerStatus status) {
+    public boolean isByProxmoxMaster(ManagerStatus status) {
         return status.version.isNone()
-                && (status.masterNode == null
-                        || reportOf(status.masterNode).observation().isEmpty());
+                && (status.masterNode == null || !reportOf(status.masterNode).isByQuorate());
     }
 
     /**

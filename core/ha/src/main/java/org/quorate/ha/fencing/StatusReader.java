@@ -50,14 +50,14 @@ public final class StatusReader {
     }
 
     /**
-     * Reads the file. Proxmox's master and those of earlier releases write no version, so after a downgrade their status would seem
-     * outdated forever, and no service would start. Unlike a backup of theirs, which must not be obeyed, their status keeps changing.
+     * Reads the file. Proxmox's master writes no version, so after a switch back to it, its status would seem outdated forever, and no
+     * service would start. Unlike a backup, which must not be obeyed, its status keeps changing.
      */
     private ManagerStatus readFile() {
         ManagerStatus status = env.store().readManagerStatus();
         leases.noteSeen(status.version);
-        // A master of this release that may have old files rewrites them too. That must not make a backup look alive.
-        Long timestamp = leases.isByEarlierMaster(status) ? status.timestamp : null;
+        // A master of Quorate that may have old files rewrites them too. That must not make a backup look alive.
+        Long timestamp = leases.isByProxmoxMaster(status) ? status.timestamp : null;
         hasUnversionedMaster = timestamp != null
                 && unversionedAt != null
                 && (timestamp > unversionedAt || (hasUnversionedMaster && timestamp.equals(unversionedAt)));

@@ -65,7 +65,6 @@ public final class Guard {
     private final long startedAt;
     private final ManagerWatch managers = new ManagerWatch();
     private WatchdogTimeouts timeouts;
-    private boolean isDeviceReliable;
     private @Nullable LeaseExchange exchange;
     private Phase phase = Phase.IDLE;
     private List<GuardedService> services = List.of();
@@ -102,7 +101,6 @@ public final class Guard {
     public Guard(Host host, WatchdogTimeouts timeouts, long process, long now) {
         this.host = host;
         this.timeouts = timeouts;
-        isDeviceReliable = timeouts.exists();
         this.process = process;
         startedAt = now;
     }
@@ -113,23 +111,15 @@ public final class Guard {
         services = handover.services();
         paused = phase == Phase.CONTAINED ? idsOf(pausable()) : Set.of();
         upgradingUntil = now + AFTER_HANDOVER_MILLIS;
-        GuardHandover.Addendum addendum = handover.addendum();
-        if (addendum != null) {
-            managers.note(addendum.newest());
-            addendum.progress().ifPresent(progress -> managers.noteProgress(progress, now));
-        }
+        managers.note(handover.newest());
+        handover.progress().ifPresent(progress -> managers.noteProgress(progress, now));
         // The peers still count the grants to the previous process. Without them, an upgrade would contain the
         // services.
         if (exchange != null) {
             exchange.holder.inherit(handover.leaseUntil(), handover.askedUntil());
             // A new LRM must go on announcing what rests on the file system, or the master would not wait for it.
-            if (addendum != null) {
-                exchange.holder.extend(addendum.extendedUntil());
-                exchange.grantor.inherit(addendum.grantEnds());
-            } else if (exchange.config().roster().deviceVotes() > 0) {
-                // An earlier release does not say how much of its lease is an extension, so all of it is announced.
-                exchange.holder.extend(Math.min(handover.leaseUntil(), now + LeaseTimes.MAX_LEGACY_LEASE));
-            }
+            exchange.holder.extend(handover.extendedUntil());
+            exchange.grantor.inherit(handover.grantEnds());
         }
         checkLease(now);
     }
@@ -150,24 +140,9 @@ public final class Guard {
         managers.recall(version);
     }
 
-    /**
-     * Reports that the inherited device may reset the node late or never. The guard tells the LRM that it has none. It goes on using the
-     * device for as long as a master may rely on the reset that the previous process has promised.
-     */
-    public void distrustDevice() {
-        isDeviceReliable = false;
-    }
-
-    /** Returns whether the guard feeds a device. When that ends, the caller must disarm the device. */
+    /** Returns whether the guard feeds a device. */
     public boolean usesDevice() {
         return timeouts.exists();
-    }
-
-    /** A containment that is under way may hang, and then only the reset ends the services. So the device stays until it is over. */
-    private void dropUnreliableDevice() {
-        if (!isDeviceReliable && phase != Phase.CONTAINING) {
-            timeouts = WatchdogTimeouts.NONE;
-        }
     }
 
     /** Returns the newest version of manager_status that the guard has heard of. */
@@ -205,8 +180,7 @@ public final class Guard {
         heldSince = Long.MAX_VALUE;
         if (phase == Phase.RUNNING) {
             contain(until, "The node cannot renew its lease, so the guard contains its services.");
-            // An LRM of an earlier release does not expect a containment to end without it.
-            mayResume = now < until && managers.progress().isPresent();
+            mayResume = now < until;
         }
     }
 
@@ -314,8 +288,6 @@ public final class Guard {
             resumeOrSurrender(now);
         } else if (phase == Phase.RUNNING) {
             watchManager(now);
-        } else if (phase == Phase.IDLE) {
-            dropUnreliableDevice();
         }
         if (now >= nextHeartbeat) {
             nextHeartbeat = now + (exchange == null ? SLOW_FEED_MILLIS : LeaseTimes.HEARTBEAT);
@@ -392,7 +364,7 @@ public final class Guard {
     private long leaseMillis(LeaseExchange peers, long now) {
         GuardConfig config = peers.config();
         return Math.min(
-                peers.longestLease(),
+                LeaseTimes.MAX_LEASE,
                 LeaseTimes.lease(failoverSeconds(config, now), leasedTimeout(config, now), config.roster()));
     }
 
@@ -476,10 +448,6 @@ public final class Guard {
     }
 
     private boolean configure(GuardRequest.Configure request) {
-        if (request.mayChangeVotes()) {
-            // The LRM allows that only when no master relies on the lease.
-            dropUnreliableDevice();
-        }
         if (exchange == null) {
             exchange = new LeaseExchange(request.config(), process, host::send, managers, startedAt);
             nextHeartbeat = 0;
@@ -578,7 +546,7 @@ public final class Guard {
                     isAccepted,
                     now,
                     phase,
-                    isDeviceReliable,
+                    timeouts.exists(),
                     "",
                     false,
                     0,
@@ -600,7 +568,7 @@ public final class Guard {
                 isAccepted,
                 now,
                 phase,
-                isDeviceReliable,
+                timeouts.exists(),
                 config.roster().votes(),
                 heldSince <= now,
                 leaseMillis(exchange, now),
@@ -657,11 +625,10 @@ public final class Guard {
                 leaseUntil(),
                 holder.askedUntil(),
                 timeouts,
-                new GuardHandover.Addendum(
-                        holder.extendedUntil(),
-                        managers.newest(),
-                        managers.progress(),
-                        status(true, now).peers().grantEnds())));
+                holder.extendedUntil(),
+                managers.newest(),
+                managers.progress(),
+                status(true, now).peers().grantEnds()));
     }
 
     /** Goes back to the configured times, after an upgrade has failed. */

@@ -3,7 +3,6 @@ package org.quorate.ha.lease;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.jspecify.annotations.Nullable;
 import org.quorate.ha.StatusVersion;
 
 /**
@@ -11,7 +10,10 @@ import org.quorate.ha.StatusVersion;
  *
  * @param leaseUntil the end of the lease
  * @param askedUntil the end of the longest lease that was asked for
- * @param addendum null if the predecessor is of an earlier release
+ * @param extendedUntil the end of the lease that rests on the file system
+ * @param newest the newest version of manager_status that the guard has heard of
+ * @param progress the LRM's last report, if there was one
+ * @param grantEnds for each peer, the end of what the guard has granted
  */
 public record GuardHandover(
         GuardStatus.Phase phase,
@@ -19,18 +21,7 @@ public record GuardHandover(
         long leaseUntil,
         long askedUntil,
         WatchdogTimeouts timeouts,
-        @Nullable Addendum addendum) {
-    /**
-     * What guards of earlier releases do not pass on.
-     *
-     * @param extendedUntil the end of the lease that rests on the file system
-     * @param newest the newest version of manager_status that the guard has heard of
-     * @param progress the LRM's last report, if there was one
-     * @param grantEnds for each peer, the end of what the guard has granted
-     */
-    public record Addendum(
-            long extendedUntil,
-            StatusVersion newest,
-            Optional<GuardRequest.Progress> progress,
-            SortedMap<Integer, Long> grantEnds) {}
-}
+        long extendedUntil,
+        StatusVersion newest,
+        Optional<GuardRequest.Progress> progress,
+        SortedMap<Integer, Long> grantEnds) {}

@@ -1,6 +1,5 @@
 package org.quorate.ha.lease;
 
-import java.util.Collections;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -19,7 +18,6 @@ import org.quorate.ha.StatusVersion;
  * @param heard the peers that answer
  * @param renewing the peers that keep renewing their lease
  * @param expiredAt for each node, the latest time at which it is proven to have had no lease from the guards
- * @param peers what a guard of an earlier release leaves out
  */
 public record GuardStatus(
         boolean isAccepted,
@@ -51,15 +49,7 @@ public record GuardStatus(
             Set<Integer> remembering,
             Set<Integer> holders,
             SortedMap<Integer, Long> grantEnds,
-            SortedMap<Integer, Long> removedExpiredAt) {
-        public static final Peers UNKNOWN = new Peers(
-                StatusVersion.NONE,
-                Set.of(),
-                Set.of(),
-                Set.of(),
-                Collections.emptySortedMap(),
-                Collections.emptySortedMap());
-    }
+            SortedMap<Integer, Long> removedExpiredAt) {}
 
     /** What the guard does with the services. */
     public enum Phase {

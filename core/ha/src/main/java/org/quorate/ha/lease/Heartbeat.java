@@ -1,7 +1,6 @@
 package org.quorate.ha.lease;
 
 import java.util.SortedMap;
-import org.jspecify.annotations.Nullable;
 import org.quorate.ha.StatusVersion;
 
 /** A datagram between two guards. All times are milliseconds on the clock of the guard that they belong to. */
@@ -35,15 +34,9 @@ public sealed interface Heartbeat {
      * @param request the stamp of that request
      * @param granted the request's {@code until} if it is granted, and otherwise 0
      * @param expired for how long the sender has had no lease granted to each of these nodes
-     * @param news null if the sender is of an earlier release
      */
-    record Reply(
-            int from,
-            Stamp sent,
-            Stamp request,
-            long granted,
-            SortedMap<Integer, Long> expired,
-            @Nullable News news) implements Heartbeat {}
+    record Reply(int from, Stamp sent, Stamp request, long granted, SortedMap<Integer, Long> expired, News news)
+            implements Heartbeat {}
 
     /**
      * What a guard knows about the managers.

@@ -37,7 +37,7 @@ public final class LeaseCodec {
     private static final int STATUS = 20;
     private static final int HANDOVER = 30;
 
-    /** These bytes introduce appended fields. New requests are appended to one that an earlier guard may take them for. */
+    /** These bytes introduce appended fields. */
     private static final int ADDENDUM = 2;
 
     private static final int PROGRESS = 3;
@@ -129,13 +129,11 @@ public final class LeaseCodec {
                 out.writeLong(reply.granted());
                 writeTimes(out, reply.expired());
                 Heartbeat.News news = reply.news();
-                if (news != null) {
-                    out.write(ADDENDUM);
-                    writeVersion(out, news.newest());
-                    out.writeBoolean(news.isManagerWorking());
-                    out.writeBoolean(news.isAwaited());
-                    out.writeBoolean(news.remembers());
-                }
+                out.write(ADDENDUM);
+                writeVersion(out, news.newest());
+                out.writeBoolean(news.isManagerWorking());
+                out.writeBoolean(news.isAwaited());
+                out.writeBoolean(news.remembers());
             }
         }
     }
@@ -157,10 +155,8 @@ public final class LeaseCodec {
                         readStamp(in),
                         readTime(in),
                         readTimes(in),
-                        follows(in, ADDENDUM)
-                                ? new Heartbeat.News(
-                                        readVersion(in), in.readBoolean(), in.readBoolean(), in.readBoolean())
-                                : null);
+                        new Heartbeat.News(
+                                readVersion(afterAddendum(in)), in.readBoolean(), in.readBoolean(), in.readBoolean()));
             default -> throw unknownType();
         };
     }
@@ -275,17 +271,15 @@ public final class LeaseCodec {
         writeList(out, status.renewing(), DataOutputStream::writeInt);
         writeTimes(out, status.expiredAt());
         GuardStatus.Peers peers = status.peers();
-        if (!peers.equals(GuardStatus.Peers.UNKNOWN)) {
+        out.write(ADDENDUM);
+        writeVersion(out, peers.newest());
+        writeList(out, peers.informing(), DataOutputStream::writeInt);
+        writeList(out, peers.remembering(), DataOutputStream::writeInt);
+        writeList(out, peers.holders(), DataOutputStream::writeInt);
+        writeTimes(out, peers.grantEnds());
+        if (!peers.removedExpiredAt().isEmpty()) {
             out.write(ADDENDUM);
-            writeVersion(out, peers.newest());
-            writeList(out, peers.informing(), DataOutputStream::writeInt);
-            writeList(out, peers.remembering(), DataOutputStream::writeInt);
-            writeList(out, peers.holders(), DataOutputStream::writeInt);
-            writeTimes(out, peers.grantEnds());
-            if (!peers.removedExpiredAt().isEmpty()) {
-                out.write(ADDENDUM);
-                writeTimes(out, peers.removedExpiredAt());
-            }
+            writeTimes(out, peers.removedExpiredAt());
         }
     }
 
@@ -306,15 +300,13 @@ public final class LeaseCodec {
                 readNodes(in),
                 readNodes(in),
                 readTimes(in),
-                follows(in, ADDENDUM)
-                        ? new GuardStatus.Peers(
-                                readVersion(in),
-                                readNodes(in),
-                                readNodes(in),
-                                readNodes(in),
-                                readTimes(in),
-                                follows(in, ADDENDUM) ? readTimes(in) : new TreeMap<>())
-                        : GuardStatus.Peers.UNKNOWN);
+                new GuardStatus.Peers(
+                        readVersion(afterAddendum(in)),
+                        readNodes(in),
+                        readNodes(in),
+                        readNodes(in),
+                        readTimes(in),
+                        follows(in, ADDENDUM) ? readTimes(in) : new TreeMap<>()));
     }
 
     private static SortedSet<Integer> readNodes(DataInputStream in) throws IOException {
@@ -331,16 +323,13 @@ public final class LeaseCodec {
         out.write(handover.timeouts().most());
         out.write(handover.timeouts().present());
         writeAuto(out, handover.services());
-        GuardHandover.Addendum addendum = handover.addendum();
-        if (addendum != null) {
-            out.write(ADDENDUM);
-            out.writeLong(addendum.extendedUntil());
-            writeVersion(out, addendum.newest());
-            if (addendum.progress().isPresent()) {
-                writeProgress(out, addendum.progress().get());
-            }
-            writeTimes(out, addendum.grantEnds());
+        out.write(ADDENDUM);
+        out.writeLong(handover.extendedUntil());
+        writeVersion(out, handover.newest());
+        if (handover.progress().isPresent()) {
+            writeProgress(out, handover.progress().get());
         }
+        writeTimes(out, handover.grantEnds());
     }
 
     private static GuardHandover readHandover(DataInputStream in) throws IOException {
@@ -359,13 +348,17 @@ public final class LeaseCodec {
                 leaseUntil,
                 askedUntil,
                 timeouts,
-                follows(in, ADDENDUM)
-                        ? new GuardHandover.Addendum(
-                                readTime(in),
-                                readVersion(in),
-                                follows(in, PROGRESS) ? Optional.of(readProgress(in)) : Optional.empty(),
-                                readTimes(in))
-                        : null);
+                readTime(afterAddendum(in)),
+                readVersion(in),
+                follows(in, PROGRESS) ? Optional.of(readProgress(in)) : Optional.empty(),
+                readTimes(in));
+    }
+
+    private static DataInputStream afterAddendum(DataInputStream in) throws IOException {
+        if (!follows(in, ADDENDUM)) {
+            throw new IOException("the addendum is missing");
+        }
+        return in;
     }
 
     /** Consumes the next byte if it is this marker. */
@@ -410,7 +403,7 @@ public final class LeaseCodec {
         return new StatusVersion(readTime(in), readTime(in));
     }
 
-    /** An earlier guard does not know {@code AUTO}. The list says {@code KILL} for it, and these flags correct that. */
+    /** The list says {@code KILL} for {@code AUTO}, and these flags correct that. */
     private static void writeAuto(DataOutputStream out, List<GuardedService> services) throws IOException {
         if (services.stream().anyMatch(service -> service.onIsolation() == OnIsolation.AUTO)) {
             out.write(AUTO);

@@ -3,17 +3,17 @@ package org.quorate.ha.lease;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /** Exchanges heartbeats with the other guards. Every guard sends requests all the time, whether or not it wants a lease. */
 final class LeaseExchange {
     /** A peer's reply to the newest request that it has answered, and the time of that request. */
-    private record Contact(Heartbeat.Stamp stamp, long requestedAt, Heartbeat.@Nullable News news) {}
+    private record Contact(Heartbeat.Stamp stamp, long requestedAt, Heartbeat.News news) {}
 
     final LeaseHolder holder = new LeaseHolder();
     final LeaseGrantor grantor;
@@ -131,9 +131,7 @@ final class LeaseExchange {
         if (contact == null || reply.request().millis() > contact.requestedAt()) {
             contacts.put(reply.from(), new Contact(reply.sent(), reply.request().millis(), reply.news()));
         }
-        if (reply.news() != null) {
-            managers.note(reply.news().newest());
-        }
+        managers.note(reply.news().newest());
         holder.accept(reply, config.self(), now);
         tally.count(reply, config.roster(), now);
     }
@@ -161,28 +159,17 @@ final class LeaseExchange {
     private SortedMap<Integer, Heartbeat.News> news(long now) {
         SortedMap<Integer, Heartbeat.News> news = new TreeMap<>();
         contacts.forEach((peer, contact) -> {
-            if (contact.news() != null && now - contact.requestedAt() <= LeaseTimes.FRESHNESS) {
+            if (now - contact.requestedAt() <= LeaseTimes.FRESHNESS) {
                 news.put(peer, contact.news());
             }
         });
         return news;
     }
 
-    /**
-     * Returns the length of the longest lease that all peers grant. The guard of an earlier release would refuse a longer one, and healthy
-     * services would be contained in the middle of a rolling upgrade.
-     */
-    long longestLease() {
-        return contacts.values().stream().anyMatch(contact -> contact.news() == null)
-                ? LeaseTimes.MAX_LEGACY_LEASE
-                : LeaseTimes.MAX_LEASE;
-    }
-
     GuardStatus.Peers peers(long now) {
         SortedMap<Integer, Heartbeat.News> news = news(now);
         SortedSet<Integer> remembering = heard(now);
-        // The guard of an earlier release knows no versions, so there is nothing to wait for.
-        remembering.removeIf(peer -> news.containsKey(peer) && !news.get(peer).remembers());
+        remembering.removeIf(peer -> !Objects.requireNonNull(news.get(peer)).remembers());
         if (managers.remembers(now)) {
             remembering.add(config.self());
         }

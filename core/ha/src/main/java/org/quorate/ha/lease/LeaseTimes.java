@@ -21,9 +21,6 @@ public final class LeaseTimes {
     /** No guard grants a longer lease, so a guard that has just started knows what it may have granted before. */
     public static final long MAX_LEASE = 94_500;
 
-    /** The guards of releases that send no {@link Heartbeat.News} refuse a longer lease. */
-    public static final long MAX_LEGACY_LEASE = 70_000;
-
     /** A request is granted only if its sender had an answer this recently. That refuses a replay, and a node that cannot receive. */
     static final long FRESHNESS = 2_000;
 

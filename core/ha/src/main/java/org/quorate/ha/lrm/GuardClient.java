@@ -415,11 +415,10 @@ final class GuardClient {
             }
         }
         // Another node may have run the service while it was paused here. Only a changed fencing token shows that. Old
-        // files have old tokens, and the masters of earlier releases renew those of few guests, so in doubt it is
-        // killed.
+        // files have old tokens, and Proxmox's master renews none, so in doubt it is killed.
         Resources resources = env.store().readResources();
         Predicate<String> hasValidToken = sid -> !gate.mayHaveOldFiles()
-                && (!leases.isByEarlierMaster(status)
+                && (!leases.isByProxmoxMaster(status)
                         || ServiceIds.isHostService(sid)
                         || resources.order().onIsolation(sid) == OnIsolation.FREEZE);
         return services(status, sid -> !isContained() || (gate.admits(sid) && hasValidToken.test(sid)));

@@ -104,7 +104,7 @@ public final class Lrm implements LrmDaemon {
                 queue.results(),
                 report,
                 queue.health().takeReport(),
-                LrmStatus.FEATURE_LEVEL,
+                LrmStatus.FEATURES,
                 queue.guests().reports(),
                 unknownMembers);
     }

@@ -196,12 +196,6 @@ public final class Forecast {
                 ? null
                 : new GuardReport(GuardState.ARMED, guard == null || guard.canRunServices(), new TreeSet<>(), probes);
         return new LrmStatus(
-                LrmState.ACTIVE,
-                mode,
-                former.timestamp() + 1,
-                results,
-                report,
-                former.failures(),
-                LrmStatus.FEATURE_LEVEL);
+                LrmState.ACTIVE, mode, former.timestamp() + 1, results, report, former.failures(), LrmStatus.FEATURES);
     }
 }

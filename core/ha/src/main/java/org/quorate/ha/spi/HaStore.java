@@ -112,8 +112,8 @@ public interface HaStore {
      */
     default void keepLastGood(long statusTerm) {}
 
-    /** Moves the secrets of resources into private files once all nodes can read those, and back if a node cannot. */
-    default void placeSecrets(boolean isMaster) {}
+    /** Moves the secrets of resources into private files. */
+    default void concealSecrets() {}
 
     SectionFile readRules();
 

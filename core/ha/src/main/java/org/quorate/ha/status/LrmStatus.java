@@ -16,7 +16,7 @@ import org.quorate.ha.StatusVersion;
  * @param results by the uid of the instruction
  * @param guard null if Proxmox's LRM wrote the file
  * @param failures by the id of the host service
- * @param featureLevel the {@link #FEATURE_LEVEL} of the writer, or 0 if it has none
+ * @param features {@link #FEATURES} from this release, less from the previous one, and 0 from Proxmox's LRM
  * @param guests by the id of the guest; most have no entry
  * @param unknownMembers the members that are not known, as JSON
  */
@@ -27,14 +27,11 @@ public record LrmStatus(
         SortedMap<String, JobResult> results,
         @Nullable GuardReport guard,
         SortedMap<String, FailureReport> failures,
-        int featureLevel,
+        int features,
         SortedMap<String, GuestReport> guests,
         Map<String, String> unknownMembers) {
-    /**
-     * The level of this release. 1 stands for version 4 of the HA files, 2 for version 5, 3 for the checks and the order of guests, and 4
-     * for the options of migrations.
-     */
-    public static final int FEATURE_LEVEL = 4;
+    /** Release 1.1.1 writes 3, and takes a lower number for a manager that cannot read private secrets. */
+    public static final int FEATURES = 4;
 
     /** Stands for a file that does not exist. */
     public static final LrmStatus MISSING = new LrmStatus(null, LrmMode.UNKNOWN, 0, Collections.emptySortedMap(), null);
@@ -47,8 +44,8 @@ public record LrmStatus(
             SortedMap<String, JobResult> results,
             @Nullable GuardReport guard,
             SortedMap<String, FailureReport> failures,
-            int featureLevel) {
-        this(state, mode, timestamp, results, guard, failures, featureLevel, Collections.emptySortedMap(), Map.of());
+            int features) {
+        this(state, mode, timestamp, results, guard, failures, features, Collections.emptySortedMap(), Map.of());
     }
 
     /** Creates a status without failures. */
@@ -58,34 +55,16 @@ public record LrmStatus(
             long timestamp,
             SortedMap<String, JobResult> results,
             @Nullable GuardReport guard) {
-        this(state, mode, timestamp, results, guard, Collections.emptySortedMap(), guard == null ? 0 : FEATURE_LEVEL);
+        this(state, mode, timestamp, results, guard, Collections.emptySortedMap(), guard == null ? 0 : FEATURES);
     }
 
-    /** Returns whether the node's manager knows {@code restart}, {@code cleanup}, failure counts and negative node affinity. */
-    public boolean knowsVersion4() {
-        return featureLevel >= 1;
-    }
-
-    /** Returns whether the node's manager can read the secrets of resources from their private files. */
-    public boolean knowsVersion5() {
-        return featureLevel >= 2;
-    }
-
-    public boolean knowsGuestChecks() {
-        return featureLevel >= 3;
-    }
-
-    public boolean knowsGuestOrder() {
-        return featureLevel >= 3;
+    /** Returns whether Quorate's LRM wrote the file. */
+    public boolean isByQuorate() {
+        return guard != null;
     }
 
     public boolean knowsMigrationOptions() {
-        return featureLevel >= 4;
-    }
-
-    /** Returns whether the node leaves the fence race of {@code two_node} once maintenance has emptied it. Release 1.0.0 does not. */
-    public boolean sparesPeerInMaintenance() {
-        return featureLevel >= 3;
+        return features >= FEATURES;
     }
 
     /** Returns the mode, which is {@code active} if the file has none. */

@@ -186,8 +186,8 @@ public final class LrmStatusJson {
             status.guests()
                     .forEach((sid, guest) -> formatGuest(
                             guest, report.withObjectProperty("guests").putObject(sid)));
-            if (status.featureLevel() != 0) {
-                report.put("features", status.featureLevel());
+            if (status.features() != 0) {
+                report.put("features", status.features());
             }
             status.failures()
                     .forEach((sid, failure) -> report.withObjectProperty("failures")

@@ -11,7 +11,7 @@ import org.quorate.ha.HaException;
  *
  * @param timestamp the time of the order, in seconds since 1970
  * @param timeoutSeconds after this time a node powers off, even if others still stop their services
- * @param deadlineSeconds after this time a node powers off by force; 0 for never. Release 1.0.0 ignores it.
+ * @param deadlineSeconds after this time a node powers off by force; 0 for never.
  * @param boots the boot id of each node. The order ends for a node when it boots again, so nobody has to delete the file.
  */
 public record ShutdownOrder(long timestamp, int timeoutSeconds, int deadlineSeconds, SortedMap<String, String> boots) {

@@ -93,7 +93,7 @@ public final class PveStore implements HaStore {
         configuration = new ConfigurationReader(this::settledText, warnings);
         term = new MasterTerm(files);
         lrmFiles = new LrmStatusFiles(files);
-        secrets = new SecretFiles(files, this::put, lrmFiles, clock, warnings);
+        secrets = new SecretFiles(files, this::put, clock);
         copies = new LastGoodCopies(
                 configuration,
                 path -> configuration.withSecrets(path, text(path)),
@@ -213,16 +213,11 @@ public final class PveStore implements HaStore {
     }
 
     @Override
-    public void placeSecrets(boolean isMaster) {
-        if (configuration.hasSeenSecrets() && secrets.areMisplaced(isMaster)) {
+    public void concealSecrets() {
+        if (configuration.hasSeenSecrets() && secrets.areExposed()) {
             // If another process has the lock, the next round tries again.
             boolean _ = tryLocked(secrets::move);
         }
-    }
-
-    /** Returns a warning if the secrets of resources cannot be kept from www-data yet. */
-    public Optional<String> exposureOfSecrets() {
-        return secrets.obstacle().map(SecretFiles::exposure);
     }
 
     /** Refuses a file that {@link #write} would refuse, so that a change of two files can fail before the first. */
@@ -452,7 +447,7 @@ public final class PveStore implements HaStore {
     }
 
     /** Deletes these keys from the guest's section of quorate.cfg, and the section with its last key. The caller holds the lock. */
-    public void deleteGuestOptions(String id, Collection<String> keys) {
+    private void deleteGuestOptions(String id, Collection<String> keys) {
         SectionFile options = read(SectionFormat.OPTIONS);
         options.get(id).ifPresent(own -> {
             Section rest = own;

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.StatusVersion;
@@ -154,27 +153,21 @@ final class StoredHaFilesTest {
     void secretsInTheClearKeepTheirMeaningAndBecomePrivateWithTheLastUpgrade() throws IOException {
         String file = SectionFormat.UNITS.path();
         String copy = ConfigurationReader.lastGoodPath(file);
-        String text = install(VERSION_4, file);
+        String _ = install(VERSION_4, file);
         for (String path : List.of(copy, "ha/last-good/term", PveStore.MANAGER_STATUS)) {
             install(VERSION_4, path);
         }
         cluster.write(Members.FILE, """
                 {"nodename": "pvhp1", "nodelist": {"pvhp1": {"online": 1}, "pvhp2": {"online": 1}, "pvhp3": {"online": 0}}}""");
-        Map<String, String> statuses = new TreeMap<>();
         for (String node : List.of("pvhp1", "pvhp2", "pvhp3")) {
-            statuses.put(node, install(VERSION_4, PveStore.lrmStatusPath(node)));
+            String _ = install(VERSION_4, PveStore.lrmStatusPath(node));
         }
         PveStore store = cluster.store();
         Map<String, Resource> resources = store.readResources().bySid();
         assertThat(requireNonNull(resources.get("ocf:login")).options().parameters())
                 .isEqualTo(Map.of("word", "Tr0ub4dor"));
 
-        statuses.forEach((node, status) -> {
-            store.placeSecrets(true);
-            assertThat(cluster.read(file)).contains(text);
-            cluster.write(PveStore.lrmStatusPath(node), status.replace("\"features\":1", "\"features\":2"));
-        });
-        store.placeSecrets(true);
+        store.concealSecrets();
 
         assertThat(cluster.read(file))
                 .isEqualTo(cluster.read(copy))

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.quorate.ha.StatusVersion;
 import org.quorate.ha.fake.FakeCluster;
 import org.quorate.ha.lease.GuardStatus;
 import org.quorate.ha.lease.LeaseTimes;
@@ -44,7 +46,8 @@ final class LeaseModeTest {
                 new TreeSet<>(),
                 new TreeSet<>(),
                 new TreeMap<>(Map.of(2, now)),
-                GuardStatus.Peers.UNKNOWN);
+                new GuardStatus.Peers(
+                        StatusVersion.NONE, Set.of(), Set.of(), Set.of(), new TreeMap<>(), new TreeMap<>()));
     }
 
     private void extend() {

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.ha.OnIsolation;
+import org.quorate.ha.StatusVersion;
 import org.quorate.ha.lease.GuardStatus.Phase;
 
 /** What a guard without a lease does after it has paused a unit and killed a VM. */
@@ -23,7 +26,18 @@ class LastingContainmentTest implements Guard.Host {
 
     @BeforeEach
     void loseTheLease() {
-        guard.inherit(new GuardHandover(Phase.RUNNING, List.of(UNIT, VM), 0, 0, DEVICE, null), NOW);
+        guard.inherit(
+                new GuardHandover(
+                        Phase.RUNNING,
+                        List.of(UNIT, VM),
+                        0,
+                        0,
+                        DEVICE,
+                        0,
+                        StatusVersion.NONE,
+                        Optional.empty(),
+                        new TreeMap<>()),
+                NOW);
         assertThat(guard.blockedServices()).contains(VM.sid());
         guard.workDone(Set.of(UNIT.sid()));
         orders.clear();

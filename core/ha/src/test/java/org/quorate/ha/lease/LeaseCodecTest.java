@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,9 +46,6 @@ class LeaseCodecTest {
                 new Golden(
                         new Heartbeat.Request(1, FIRST, 0x21, true, SECOND, StatusVersion.NONE),
                         "01 01 00000001" + STAMP_1 + "0000000000000021 01" + STAMP_2),
-                new Golden(
-                        new Heartbeat.Reply(2, SECOND, FIRST, 0x21, new TreeMap<>(Map.of(3, 5L)), null),
-                        "01 02 00000002" + STAMP_2 + STAMP_1 + "0000000000000021 00000001 00000003 0000000000000005"),
                 new Golden(new GuardRequest.Query(), "01 0a"),
                 new Golden(
                         new GuardRequest.Configure(new GuardConfig(1, roster, 20, 5413, "k", true), false),
@@ -59,9 +55,7 @@ class LeaseCodecTest {
                 new Golden(new GuardRequest.Extend(0x21), "01 0d 0000000000000021"),
                 new Golden(new GuardRequest.Run(SERVICES, 0x21), "01 0e" + SERVICE_BYTES + "0000000000000021"),
                 new Golden(new GuardRequest.Update(SERVICES), "01 0f" + SERVICE_BYTES),
-                new Golden(new GuardRequest.Release(SERVICES), "01 10" + SERVICE_BYTES),
-                new Golden(status(GuardStatus.Peers.UNKNOWN), STATUS_BYTES),
-                new Golden(handover(null), HANDOVER_BYTES));
+                new Golden(new GuardRequest.Release(SERVICES), "01 10" + SERVICE_BYTES));
     }
 
     private static GuardStatus status(GuardStatus.Peers peers) {
@@ -81,12 +75,7 @@ class LeaseCodecTest {
                 peers);
     }
 
-    private static GuardHandover handover(GuardHandover.@Nullable Addendum addendum) {
-        return new GuardHandover(
-                GuardStatus.Phase.RUNNING, SERVICES, 0x21, 0x22, new WatchdogTimeouts(1, 10, 9), addendum);
-    }
-
-    /** Each of these begins with a message of version 1 that an earlier guard can safely take it for. */
+    /** These have appended fields. */
     static Stream<Golden> addenda() {
         return Stream.of(
                 new Golden(
@@ -117,11 +106,16 @@ class LeaseCodecTest {
                         STATUS_BYTES + "02" + VERSION_BYTES + "00000001 00000006 00000001 00000007 00000001 00000008"
                                 + "00000001 00000009 000000000000000a"),
                 new Golden(
-                        handover(new GuardHandover.Addendum(
+                        new GuardHandover(
+                                GuardStatus.Phase.RUNNING,
+                                SERVICES,
+                                0x21,
+                                0x22,
+                                new WatchdogTimeouts(1, 10, 9),
                                 0x23,
                                 VERSION,
                                 Optional.of(new GuardRequest.Progress(true, List.of(), List.of())),
-                                new TreeMap<>(Map.of(9, 10L)))),
+                                new TreeMap<>(Map.of(9, 10L))),
                         HANDOVER_BYTES + "02 0000000000000023" + VERSION_BYTES + "03 01 00000000 00000000"
                                 + "00000001 00000009 000000000000000a"),
                 new Golden(

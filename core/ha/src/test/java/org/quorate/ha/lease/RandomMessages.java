@@ -30,10 +30,8 @@ final class RandomMessages {
                         stamp(),
                         time(),
                         times(),
-                        random.nextBoolean()
-                                ? null
-                                : new Heartbeat.News(
-                                        version(), random.nextBoolean(), random.nextBoolean(), random.nextBoolean()));
+                        new Heartbeat.News(
+                                version(), random.nextBoolean(), random.nextBoolean(), random.nextBoolean()));
             case 2 -> new GuardRequest.Query(version());
             case 3 -> new GuardRequest.Configure(config(), random.nextBoolean());
             case 4 -> new GuardRequest.Acquire();
@@ -51,13 +49,10 @@ final class RandomMessages {
                         time(),
                         time(),
                         timeouts(),
-                        random.nextBoolean()
-                                ? null
-                                : new GuardHandover.Addendum(
-                                        time(),
-                                        version(),
-                                        some(this::progress).stream().findFirst(),
-                                        times()));
+                        time(),
+                        version(),
+                        some(this::progress).stream().findFirst(),
+                        times());
         };
     }
 

@@ -24,7 +24,6 @@ import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.fake.FakeCluster;
 import org.quorate.ha.spi.HaClock;
 
-/** The nodes n1 to n3 run this release. The absent n4 has the manager that a test gives it. */
 class SecretFilesTest {
     private static final String FILE = SectionFormat.UNITS.path();
     private static final String COPY = ConfigurationReader.lastGoodPath(FILE);
@@ -38,11 +37,6 @@ class SecretFilesTest {
         cluster.write(Members.FILE, """
                 {"nodename": "n1", "nodelist": {"n1": {"online": 1}, "n2": {"online": 1}, "n3": {"online": 1}, "n4": {}}}""");
         cluster.write(FILE, PLAIN);
-    }
-
-    private void lastManagerOfN4HadLevel(int features) {
-        cluster.write(PveStore.lrmStatusPath("n4"), """
-                {"timestamp": 1, "quorate": {"guard": "released", "features": %d}}""".formatted(features));
     }
 
     private String text(String path) {
@@ -69,10 +63,10 @@ class SecretFilesTest {
         store.write(file.with(edit.apply(file.get(DB).orElseThrow())));
     }
 
-    private void place(boolean isMaster) {
+    private void conceal() {
         PveStore store = cluster.store();
         SectionFile _ = store.read(SectionFormat.UNITS);
-        store.placeSecrets(isMaster);
+        store.concealSecrets();
     }
 
     private int starts() {
@@ -80,52 +74,15 @@ class SecretFilesTest {
     }
 
     @Test
-    void theSecretsMoveWithTheLastUpgradeAndBackForAnOlderNodeWithoutARestart() {
+    void secretsInTheClearBecomePrivateWithoutARestart() {
         Resource defined = db();
-        lastManagerOfN4HadLevel(1);
-        cluster.run(60);
-        assertThat(text(FILE)).isEqualTo(PLAIN);
-        assertThat(text(COPY)).contains("hunter2");
-
         cluster.afterWrite = () -> assertThat(db()).isEqualTo(defined);
-        lastManagerOfN4HadLevel(2);
-        cluster.run(30);
-        List<String> paths = secretPaths();
-        assertThat(publicText()).contains("# ours").doesNotContain("hunter2");
-        assertThat(paths).map(this::text).containsExactly("exec:login hunter2\n", "word=hunter2\n");
+        cluster.run(60);
 
-        lastManagerOfN4HadLevel(1);
-        cluster.run(30);
-        assertThat(text(FILE)).isEqualTo(PLAIN);
-        assertThat(text(COPY)).doesNotContain("private:");
-        assertThat(paths).map(this::text).containsOnly("");
-        assertThat(cluster.log).anyMatch(line -> line.contains("www-data can read") && line.contains("'n4'"));
+        assertThat(publicText()).contains("# ours").doesNotContain("hunter2");
+        assertThat(secretPaths()).map(this::text).containsExactly("exec:login hunter2\n", "word=hunter2\n");
         assertThat(cluster.runningOn(DB)).hasSize(1);
         assertThat(starts()).isOne();
-    }
-
-    @Test
-    void aNodeThatIsNotMasterOnlyReveals() {
-        place(false);
-        assertThat(text(FILE)).isEqualTo(PLAIN);
-        place(true);
-        assertThat(text(FILE)).doesNotContain("hunter2");
-        lastManagerOfN4HadLevel(1);
-        place(false);
-        assertThat(text(FILE)).isEqualTo(PLAIN);
-    }
-
-    @Test
-    void anAnnouncedDowngradeRevealsThemForTenMinutes() {
-        // The times of the fake's files count from the start of the test.
-        long offset = -cluster.node("n1").epochSeconds() + 1000;
-        List.of("n1", "n2", "n3").forEach(node -> cluster.node(node).wallClockOffsetSeconds = offset);
-        cluster.run(30);
-        cluster.write("ha/downgrade", "");
-        cluster.run(590);
-        assertThat(text(FILE)).isEqualTo(PLAIN);
-        cluster.run(30);
-        assertThat(publicText()).doesNotContain("hunter2");
     }
 
     @Test
@@ -156,10 +113,10 @@ class SecretFilesTest {
         cluster.write(COPY, PLAIN);
         int last = cluster.writes + writes;
         cluster.afterWrite = () -> HaException.require(cluster.writes != last, "the power has failed");
-        assertThatThrownBy(() -> place(true)).hasMessage("the power has failed");
+        assertThatThrownBy(() -> conceal()).hasMessage("the power has failed");
         assertThat(db()).isEqualTo(defined);
 
-        place(true);
+        conceal();
         assertThat(db()).isEqualTo(defined);
         assertThat(publicText()).doesNotContain("hunter2");
     }
@@ -171,7 +128,7 @@ class SecretFilesTest {
             cluster.afterWrite = () -> {};
             cluster.write(FILE, edited);
         };
-        assertThatThrownBy(() -> place(true)).hasMessageContaining("just been changed");
+        assertThatThrownBy(() -> conceal()).hasMessageContaining("just been changed");
         assertThat(text(FILE)).isEqualTo(edited);
     }
 
@@ -208,7 +165,7 @@ class SecretFilesTest {
 
     @Test
     void aResourceNeverStartsWithoutItsSecret() {
-        place(true);
+        conceal();
         cluster.write(secretPaths().getLast(), "");
         cluster.run(60);
         assertThat(db().isDefined()).isFalse();
@@ -218,7 +175,7 @@ class SecretFilesTest {
 
     @Test
     void aDamagedStatusNeitherBlocksAStopNorRevealsAnything() {
-        place(true);
+        conceal();
         cluster.write(PveStore.lrmStatusPath("n4"), "{");
         cluster.request(DB, RequestedState.STOPPED);
         assertThat(text(FILE)).contains("state stopped").doesNotContain("hunter2");
@@ -226,7 +183,7 @@ class SecretFilesTest {
 
     @Test
     void theDigestSaysNothingAboutASecret() {
-        place(true);
+        conceal();
         assertThat(cluster.store().read(SectionFormat.UNITS).digest())
                 .isEqualTo(SectionFormat.UNITS.parse(text(FILE), _ -> {}).digest());
     }
@@ -267,7 +224,7 @@ class SecretFilesTest {
         List<Section> defined = store.read(SectionFormat.UNITS).sections();
         for (int round = 0; round < 25; round++) {
             long start = clock.monotonicMillis();
-            store.placeSecrets(true);
+            store.concealSecrets();
             assertThat(clock.monotonicMillis() - start).isLessThan(3000);
             assertThat(store.read(SectionFormat.UNITS).sections()).isEqualTo(defined);
         }
@@ -286,7 +243,7 @@ class SecretFilesTest {
     void theLossOfAllSecretsDoesNotStallAManager() {
         SlowDiskClock clock = new SlowDiskClock();
         PveStore store = storeWithManySecrets(clock);
-        place(true);
+        conceal();
         assertThat(store.read(SectionFormat.UNITS).isIntact()).isTrue();
         secretPaths().forEach(cluster.node("n1")::delete);
         assertThat(store.read(SectionFormat.UNITS).isIntact()).isFalse();
@@ -304,7 +261,6 @@ class SecretFilesTest {
 
         PveStore store = cluster.store();
         store.write(store.read(SectionFormat.UNITS).without(DB));
-        lastManagerOfN4HadLevel(1);
         cluster.run(30);
         assertThat(store.readResources().bySid().get("vm:100"))
                 .extracting(resource -> resource.options().check())

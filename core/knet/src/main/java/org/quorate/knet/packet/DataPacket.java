@@ -32,7 +32,6 @@ public final class DataPacket {
     private int node;
     private int seq;
     private int compress;
-    private boolean broadcast;
     private int fragments;
     private int fragment;
     private int channel;
@@ -81,7 +80,6 @@ public final class DataPacket {
         node = PacketHeader.node(packet, offset);
         seq = Endian.BIG.getU16(packet, offset + SEQ_OFFSET);
         compress = Endian.getU8(packet, offset + COMPRESS_OFFSET);
-        broadcast = packet[offset + BROADCAST_OFFSET] != 0;
         fragments = Endian.getU8(packet, offset + FRAGMENTS_OFFSET);
         fragment = Endian.getU8(packet, offset + FRAGMENT_OFFSET);
         channel = packet[offset + CHANNEL_OFFSET];
@@ -107,10 +105,6 @@ public final class DataPacket {
     /** Returns the id of the compression model, which may be an unknown one. */
     public int compress() {
         return compress;
-    }
-
-    public boolean isBroadcast() {
-        return broadcast;
     }
 
     public int fragments() {

@@ -22,11 +22,6 @@ public final class PeerReceiveState {
         return window.isDuplicate(seq);
     }
 
-    /** Discards all incomplete messages that are too far behind the newest one. */
-    public void expireFragments() {
-        reassembler.expire(window.newest(), 0);
-    }
-
     /** Records that the complete message is being delivered to the layer above. */
     public void markDelivered(int seq) {
         window.markDelivered(seq);
@@ -72,7 +67,7 @@ public final class PeerReceiveState {
             reassembler.clear();
             window.restart(seq);
         }
-        expireFragments();
+        reassembler.expire(window.newest(), 0);
         // The lookup moves the window.
         window.isDuplicate(seq);
     }

@@ -39,7 +39,6 @@ final class PacketVectorsTest {
         assertThat(packet.decode(vector.bytes(), 0, vector.bytes().length)).isTrue();
         assertThat(packet.seq()).isEqualTo(vector.number("seq"));
         assertThat(packet.compress()).isEqualTo(vector.number("compress"));
-        assertThat(packet.isBroadcast()).isEqualTo(vector.number("bcast") == 1);
         assertThat(packet.fragments()).isEqualTo(vector.number("frag_num"));
         assertThat(packet.fragment()).isEqualTo(vector.number("frag_seq"));
         assertThat(packet.channel()).isEqualTo(vector.number("channel"));
@@ -54,7 +53,7 @@ final class PacketVectorsTest {
                 packet.node(),
                 packet.seq(),
                 packet.compress(),
-                packet.isBroadcast(),
+                vector.number("bcast") == 1,
                 packet.fragments(),
                 packet.fragment(),
                 packet.channel());

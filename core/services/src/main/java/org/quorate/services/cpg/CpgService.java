@@ -54,8 +54,6 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     private final ServiceMessageSender channel;
     private final UnresponsiveClientDetector detector;
     private final PmxcfsAckCollector ackCollector;
-    private boolean evicts;
-
     private final CpgProcessTable processes = new CpgProcessTable();
     /** The clients, newest first. Notifications are sent in this order. */
     private final List<CpgConnection> connections = new ArrayList<>();
@@ -96,16 +94,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         this.detector = new UnresponsiveClientDetector(timers, flowControl, this::evict);
         this.ackCollector = new PmxcfsAckCollector(
                 localNodeId, channel, (member, message) -> sendWhole(member, message, 0, message.length));
-    }
-
-    /** Lets the acknowledgements of pmxcfs ride on the token, whenever all nodes and members support that. */
-    public void carryAcksOnToken() {
-        ackCollector.enable();
-    }
-
-    /** Evicts a pmxcfs that has agreed to it and does not answer a probe (§3.9). */
-    public void evictUnresponsivePmxcfs() {
-        evicts = true;
+        channel.carryAcksFor(ackCollector);
     }
 
     @Override
@@ -188,7 +177,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
                 connection.group = group;
                 connection.pid = pid;
                 connection.wantsTotemConfiguration = (flags & INITIAL_TOTEM_CONF) != 0;
-                connection.isEvictable = evicts && (flags & EVICTABLE) != 0 && group.isPmxcfsDatabase();
+                connection.isEvictable = (flags & EVICTABLE) != 0 && group.isPmxcfsDatabase();
                 connection.isEvicted = false;
                 if (group.isPmxcfsDatabase()) {
                     ackCollector.add(connection);
@@ -270,11 +259,11 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         if (sent && isPmxcfs) {
             PmxcfsMessageClassifier.queued(payload, offset, length).ifPresent(channel::onCommitStep);
             if (PmxcfsMessageClassifier.isAlive(payload, offset, length)) {
-                connection.isEvictable |= evicts;
+                connection.isEvictable = true;
                 ackCollector.onAlive(connection, payload, offset, length);
             }
         }
-        return afterSending(isPmxcfs, sent);
+        return sent ? StatusCode.OK : StatusCode.TRY_AGAIN;
     }
 
     private boolean sendWhole(CpgConnection member, byte[] payload, int offset, int length) {
@@ -286,15 +275,6 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
                 new OriginatingClientId(localNodeId, member.number),
                 length);
         return channel.trySend(ServiceId.CPG, CpgMulticastMessage.WHOLE_FUNCTION, header, payload, offset, length);
-    }
-
-    private StatusCode afterSending(boolean isPmxcfs, boolean sent) {
-        if (sent && isPmxcfs) {
-            // pmxcfs acknowledges a write when it is delivered, so it must not get further ahead of other nodes than on
-            // corosync.
-            channel.excludeFromLinger();
-        }
-        return sent ? StatusCode.OK : StatusCode.TRY_AGAIN;
     }
 
     /**
@@ -339,7 +319,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         boolean sent = channel.trySend(
                 ServiceId.CPG, CpgMulticastMessage.FRAGMENT_FUNCTION, fragmentHeader, payload, offset, length);
         Arrays.fill(fragmentHeader, (byte) 0);
-        return afterSending(group.isPmxcfsDatabase(), sent);
+        return sent ? StatusCode.OK : StatusCode.TRY_AGAIN;
     }
 
     private static boolean maySend(CpgConnection connection) {

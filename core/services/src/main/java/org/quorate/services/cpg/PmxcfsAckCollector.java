@@ -21,8 +21,6 @@ final class PmxcfsAckCollector implements AckCollector {
     /** The clients that have joined the database group and have not begun to leave it. There is normally one. */
     private final List<CpgConnection> members = new ArrayList<>();
 
-    private boolean isEnabled;
-
     /**
      * Creates a collector without members.
      *
@@ -34,15 +32,9 @@ final class PmxcfsAckCollector implements AckCollector {
         this.sendAs = sendAs;
     }
 
-    /** Lets the token carry acknowledgements. Until then, all messages take the ordinary path. */
-    void enable() {
-        isEnabled = true;
-        channel.carryAcksFor(this);
-    }
-
     /** Notes what a member's sign of life says about it. */
     void onAlive(CpgConnection member, byte[] payload, int offset, int length) {
-        member.readsAckBundles = isEnabled && PmxcfsMessageClassifier.readsBundles(payload, offset, length);
+        member.readsAckBundles = PmxcfsMessageClassifier.readsBundles(payload, offset, length);
     }
 
     void add(CpgConnection member) {
@@ -83,7 +75,6 @@ final class PmxcfsAckCollector implements AckCollector {
             return false;
         }
         channel.onCommitStep(PmxcfsCommitStep.BUNDLE_QUEUED);
-        channel.excludeFromLinger();
         return true;
     }
 

@@ -18,25 +18,16 @@ public final class ServiceMessageSender {
     private final OrderedSender sender;
     private final ServiceCounters counters;
     private final ArrayDeque<byte[]> waiting = new ArrayDeque<>();
-    private boolean dropsWhenFull;
 
     public ServiceMessageSender(OrderedSender sender, ServiceCounters counters) {
         this.sender = sender;
         this.counters = counters;
     }
 
-    /** Makes a full queue lose messages instead of refusing requests. Only the replay of an earlier release may do so. */
-    public void dropWhenFull() {
-        dropsWhenFull = true;
-    }
-
     /** Sends one complete message now, or queues it to be sent later in order. */
     public void send(ServiceId service, int function, byte[] message) {
         counters.countSent(service, function);
         if (waiting.isEmpty() && sender.send(TotemGroup.SERVICES, message)) {
-            return;
-        }
-        if (dropsWhenFull && waiting.size() == MAX_WAITING) {
             return;
         }
         waiting.add(message);
@@ -53,11 +44,6 @@ public final class ServiceMessageSender {
             ServiceId service, int function, byte[] header, byte[] payload, int payloadOffset, int payloadLength) {
         counters.countSent(service, function);
         return waiting.isEmpty() && sender.send(TotemGroup.SERVICES, header, payload, payloadOffset, payloadLength);
-    }
-
-    /** Applies {@link OrderedSender#excludeFromLinger} to the messages that {@link #trySend} has accepted so far. */
-    public void excludeFromLinger() {
-        sender.excludeFromLinger();
     }
 
     /** Delegates to {@link OrderedSender#onCommitStep}. */
@@ -95,7 +81,7 @@ public final class ServiceMessageSender {
      * must learn of a withdrawn vote or of a client that has left.
      */
     public boolean isFull() {
-        return !dropsWhenFull && waiting.size() >= MAX_WAITING;
+        return waiting.size() >= MAX_WAITING;
     }
 
     /** Requests the token, because work is waiting for it. */

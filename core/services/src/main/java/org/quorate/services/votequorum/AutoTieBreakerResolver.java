@@ -42,7 +42,6 @@ final class AutoTieBreakerResolver {
     private int proposed = NO_NODE;
 
     private boolean isSyncing;
-    private boolean movesInTwoSteps = true;
 
     AutoTieBreakerResolver(QuorumSettings settings, NodeVoteTable nodeVoteTable, Cmap cmap, VotequorumLog log) {
         this.settings = settings;
@@ -65,7 +64,7 @@ final class AutoTieBreakerResolver {
             }
         }
         lowestNodeId = lowest;
-        if (!isSyncing || !movesInTwoSteps) {
+        if (!isSyncing) {
             candidates.clear();
             candidates.add(isByLowest() ? lowest : highest);
         }
@@ -109,21 +108,14 @@ final class AutoTieBreakerResolver {
 
     /** Records that this node has done its part of the synchronisation, so that others may complete it without this node. */
     void syncDone(int[] members) {
-        if (movesInTwoSteps) {
-            IntStream ids = Arrays.stream(members);
-            proposed = (isByLowest() ? ids.min() : ids.max()).orElseThrow();
-        }
+        IntStream ids = Arrays.stream(members);
+        proposed = (isByLowest() ? ids.min() : ids.max()).orElseThrow();
     }
 
     /** Records that all members have done their part. The next count moves the tie breaker if they are a majority. */
     void syncActivate() {
         isSyncing = false;
         proposed = NO_NODE;
-    }
-
-    /** Makes each count move the tie breaker at once. Only the replay of older recordings needs this. */
-    void moveInOneStep() {
-        movesInTwoSteps = false;
     }
 
     /**

@@ -2,7 +2,6 @@ package org.quorate.services.votequorum;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
@@ -71,10 +70,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     private int[] announcedMembers = {};
 
     private RingId announcedRingId = RingId.NONE;
-    private boolean dropsExpiredDeviceVote = true;
-    private boolean leaseCoversTies = true;
     private boolean inSync;
-    private boolean isWaitEndedByReload;
     /** Whether this round's node information has been sent. */
     private boolean syncSent;
 
@@ -115,7 +111,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
                 timers,
                 channel,
                 this.log,
-                this::tieBreakersOfLease,
+                tie::possibleTieBreakers,
                 this::announceLeaseExpiry);
         this.precondition = new LeaseExpiryPrecondition(host.leases(), timers, channel, this::takesOverAlone);
         quorumCalculator.addCountListener(this::onCounted);
@@ -190,18 +186,11 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         publishTwoNode();
         if (!runtime) {
             quorumCalculator.setWaitingForAll(settings.waitForAll);
-        } else if (settings.waitForAllFollowsTwoNode
-                && (!settings.waitForAll || isWaitEndedByReload)
-                && quorumCalculator.isWaitingForAll()) {
+        } else if (settings.waitForAllFollowsTwoNode && !settings.waitForAll && quorumCalculator.isWaitingForAll()) {
             // Only the removal of two_node ends the wait. If any reload did, a node that has booted behind a partition
             // would become quorate beside its peer.
             quorumCalculator.setWaitingForAll(false);
         }
-    }
-
-    /** Makes every reload end the wait that {@code two_node} implies. Only the replay of an earlier release may do so. */
-    public void endWaitAtEveryReload() {
-        isWaitEndedByReload = true;
     }
 
     /** Handles a change to a quorum key. As in corosync, a deleted key stays in effect until something else changes. */
@@ -564,9 +553,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     public void syncActivate() {
         lease.onNewRing();
         tie.syncActivate();
-        if (dropsExpiredDeviceVote) {
-            device.dropExpiredVote();
-        }
+        device.dropExpiredVote();
         recalculate(false, false);
         announce();
         inSync = false;
@@ -577,28 +564,9 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         // The next round begins with syncInit, which starts over.
     }
 
-    /** Makes a new ring count the QDevice's vote until its timer fires. Only the replay of older recordings needs this. */
-    public void countExpiredDeviceVote() {
-        dropsExpiredDeviceVote = false;
-    }
-
-    /**
-     * Makes the tie breaker move in one step, and the lease protect only against a majority. Only the replay of older
-     * recordings needs this.
-     */
-    public void leaveTiesUnguarded() {
-        leaseCoversTies = false;
-        tie.moveInOneStep();
-    }
-
-    private IntStream tieBreakersOfLease() {
-        return leaseCoversTies ? tie.possibleTieBreakers() : IntStream.empty();
-    }
-
     private boolean takesOverAlone() {
         NodeVotes us = nodeVoteTable.us;
-        boolean hasTieBreaker =
-                leaseCoversTies && settings.tieBreaker.isOn() && !tie.isElsewhere(new int[] {us.nodeId});
+        boolean hasTieBreaker = settings.tieBreaker.isOn() && !tie.isElsewhere(new int[] {us.nodeId});
         return 2L * us.votes > us.expectedVotes || (2L * us.votes == us.expectedVotes && hasTieBreaker);
     }
 

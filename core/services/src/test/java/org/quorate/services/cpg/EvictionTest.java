@@ -8,10 +8,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
 import org.quorate.base.StatusCode;
 import org.quorate.base.wire.Endian;
 import org.quorate.services.framework.ServiceHeader;
@@ -20,7 +17,6 @@ import org.quorate.services.framework.ServiceHeader;
 class EvictionTest {
     private static final GroupName DATABASE = GroupName.of("pve_dcdb_v1\0");
     private static final GroupName STATUS = GroupName.of("pve_kvstore_v1\0");
-    private static final String WITHOUT_EVICTION = "without-eviction";
     private static final int PID = 77;
     private static final int PEER_PID = 78;
     private static final byte[] ALIVE = extension(0x5104);
@@ -29,13 +25,6 @@ class EvictionTest {
     private final SingleNodeCpgFixture node = new SingleNodeCpgFixture();
     private final List<String> events = new ArrayList<>();
     private final CpgConnection peer = join(DATABASE, PEER_PID, 0);
-
-    @BeforeEach
-    void turnEvictionOn(TestInfo test) {
-        if (!test.getTags().contains(WITHOUT_EVICTION)) {
-            node.service.evictUnresponsivePmxcfs();
-        }
-    }
 
     private static byte[] extension(int type, int... body) {
         ByteBuffer message = ByteBuffer.allocate(48 + 4 * body.length).order(ByteOrder.LITTLE_ENDIAN);
@@ -183,15 +172,6 @@ class EvictionTest {
         byte[] unmarked = PROBE.clone();
         unmarked[16] = 0;
         send(peer, unmarked);
-
-        assertThat(isMemberAfter(5000)).isTrue();
-    }
-
-    @Test
-    @Tag(WITHOUT_EVICTION)
-    void nobodyIsEvictedUnlessThatIsTurnedOn() {
-        send(probedClient(), ALIVE);
-        send(peer, PROBE);
 
         assertThat(isMemberAfter(5000)).isTrue();
     }

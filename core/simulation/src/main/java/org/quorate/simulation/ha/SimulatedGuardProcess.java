@@ -48,7 +48,6 @@ final class SimulatedGuardProcess {
     private long turns;
 
     private long handOverUntil = NEVER;
-    private boolean acceptsClients = true;
     private boolean isPaused;
     private boolean isBeingReplaced;
     private boolean isOver;
@@ -199,10 +198,6 @@ final class SimulatedGuardProcess {
                     successor.handle(new GuardRequest.Configure(former.config().get(), true), now);
         }
         successor.inherit(handover, now);
-        if (device.isLate() && !hasClients()) {
-            successor.distrustDevice();
-            acceptsClients = false;
-        }
     }
 
     /** Delivers SIGTERM to a process with a guard, and runs the action when it has ended. */
@@ -244,10 +239,6 @@ final class SimulatedGuardProcess {
     }
 
     // ---- the clients of watchdog-mux
-
-    boolean acceptsClients() {
-        return acceptsClients;
-    }
 
     /** Returns whether a daemon has its watchdog open, or has died with it. */
     boolean hasClients() {

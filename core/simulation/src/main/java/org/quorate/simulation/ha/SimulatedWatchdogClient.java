@@ -31,7 +31,7 @@ final class SimulatedWatchdogClient implements Watchdog {
     public boolean isAvailable() {
         threads.current().enter(CallKind.CALL);
         SimulatedGuardProcess guardProcess = machine.guardProcess();
-        return guardProcess != null && guardProcess.acceptsClients();
+        return guardProcess != null;
     }
 
     @Override
@@ -41,7 +41,7 @@ final class SimulatedWatchdogClient implements Watchdog {
             throw new IllegalStateException("node " + machine.nodeId() + " opens a watchdog that is open");
         }
         SimulatedGuardProcess guardProcess = machine.guardProcess();
-        if (guardProcess == null || !guardProcess.acceptsClients()) {
+        if (guardProcess == null) {
             throw new HaException("unable to open watchdog socket - Connection refused");
         }
         connection = guardProcess.connect(pid);

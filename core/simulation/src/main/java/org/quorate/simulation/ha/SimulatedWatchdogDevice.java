@@ -51,10 +51,6 @@ final class SimulatedWatchdogDevice {
         lateNanos = nanos;
     }
 
-    boolean isLate() {
-        return lateNanos > 0;
-    }
-
     void stopTimer() {
         isStopped = true;
         stoppedNanos = cluster.nowNanos();

@@ -33,6 +33,7 @@ final class FailoverTest {
                 "partition 1,2 | 3",
                 "cut from 3",
                 "crash 3",
+                "pause 3",
                 "files 3 paused",
                 "mount 3 hangs",
                 "lrm 3 pauses before watchdog 1",
@@ -75,6 +76,22 @@ final class FailoverTest {
 
         assertThat(ha.services())
                 .allSatisfy(service -> assertThat(service.nodeId()).hasValue(3));
+    }
+
+    @Test
+    void servicesWaitForARebootButLeaveANodeThatIsShutDown() {
+        HaSimulation ha = HaScripts.run(TWO_SERVICES + """
+                at 60s reboot 3
+                at 300s check service vm:100 on 3
+                at 300s check service systemd:web.service on 3
+                at 300s shutdown 3
+                at 540s check service vm:100 on 1,2
+                at 540s check service systemd:web.service on 1,2
+                duration 540s
+                """);
+
+        assertThat(ha.resets()).isZero();
+        assertThat(ha.services()).allMatch(service -> service.instances() == 3);
     }
 
     /** Both nodes have said that they do not run the unit, and after the partition each has a master that knows it. */

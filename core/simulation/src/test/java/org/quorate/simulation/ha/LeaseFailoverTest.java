@@ -14,13 +14,6 @@ final class LeaseFailoverTest {
     private static final String UNIT = "systemd:web.service";
     private static final String MANAGER_PAUSED = "lrm N paused\nat 40s crm N paused";
 
-    private static final String UNRELIABLE_WATCHDOG = """
-            at 1s watchdog 3 late by 30s
-            at 40s ha 3 stopped
-            at 45s guard 3 upgraded
-            at 55s ha 3 started
-            """;
-
     private static final String QDEVICE = """
             nodes 2
             quorum device.model: net
@@ -127,6 +120,26 @@ final class LeaseFailoverTest {
     }
 
     @Test
+    void servicesRunOnWithoutAnyOtherDaemonThanTheGuards() {
+        String faults = onEach("at 40s ha N killed\nat 40s files N killed\nat 40s crash N", "13")
+                + onEach("at 40s " + MANAGER_PAUSED + "\nat 40s files N paused\nat 40s pause N", "2");
+
+        assertUndisturbed(HaScripts.run(servicesOn(3) + faults + "at 190s repair\nduration 230s\n"));
+    }
+
+    @Test
+    void byDefaultANodeWithoutPmxcfsGivesUpAllItsServicesWhenOneDies() {
+        HaSimulation ha = HaScripts.run(patientServicesOn(3) + """
+                at 40s files 3 killed
+                at 41s service systemd:web.service crashes
+                duration 140s
+                """);
+
+        assertRunElsewhereBy(ha, 3, 140);
+        assertThat(ha.resets()).isZero();
+    }
+
+    @Test
     void upgradesAndChangesOfTheFailoverTimeInterruptNothing() {
         assertUndisturbed(
                 HaScripts.run(servicesOn(3) + onEach("at 40s guard N upgraded\nat 50s ha N restarted", "123") + """
@@ -165,29 +178,6 @@ final class LeaseFailoverTest {
         assertThat(HaScripts.violated(HaScripts.parse(servicesOn(3)
                         + "at 1s watchdog 3 late by 1m\nat 40s mux 3 paused\nat 40s partition 1,2 | 3\n")))
                 .isEqualTo("SingleInstance");
-    }
-
-    @Test
-    void nobodyReliesOnAWatchdogThatAnUpgradeHasFoundUnreliable() {
-        assertUndisturbed(HaScripts.run(servicesOn(3) + UNRELIABLE_WATCHDOG + """
-                at 100s mux 3 paused
-                at 100s partition 1,2 | 3
-                at 150s check service vm:100 on 3
-                duration 150s
-                """));
-    }
-
-    @Test
-    @Tag("soak")
-    void aNodeThatHasLostItsWatchdogCanBeEvacuated() {
-        HaSimulation ha = HaScripts.run(servicesOn(3) + UNRELIABLE_WATCHDOG + """
-                at 100s check service vm:100 on 3
-                at 100s maintenance 3 on
-                duration 150s
-                """);
-
-        assertThat(ha.resets()).isZero();
-        assertRunElsewhereBy(ha, 3, 150);
     }
 
     @Test
@@ -282,6 +272,23 @@ final class LeaseFailoverTest {
         assertThat(ha.resets()).isZero();
         assertThat(ha.services())
                 .allSatisfy(service -> assertThat(service.instances()).isEqualTo(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void afterAShutdownEitherOfTwoNodesRunsItsServicesWithTheWitness(int node) {
+        HaSimulation ha = HaScripts.run(QDEVICE + patientServicesOn(node) + """
+                at 40s shutdown-cluster
+                at 110s check service vm:100 down
+                at 110s qnetd 1 lost
+                at 115s qnetd 1 started
+                at 115s start N
+                at 300s check service vm:100 on N
+                at 300s check service systemd:web.service on N
+                duration 300s
+                """.replace("N", String.valueOf(node)));
+
+        assertThat(ha.resets()).isZero();
     }
 
     @ParameterizedTest

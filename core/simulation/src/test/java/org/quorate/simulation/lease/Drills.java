@@ -78,7 +78,6 @@ final class Drills {
     }
 
     private void upgradeInTurn() {
-        cluster.nodes.forEach(node -> node.isLegacy = true);
         start("the guards are upgraded in turn", DEFAULT_FAILOVER_SECONDS);
         for (Node node : cluster.nodes) {
             node.guard.upgrade(50, false);

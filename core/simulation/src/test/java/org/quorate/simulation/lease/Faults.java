@@ -65,11 +65,9 @@ final class Faults {
         isReplaying = time.chance(0.3);
         int common = time.oneOf(FAILOVER_SECONDS);
         boolean mayExtend = time.chance(0.25);
-        boolean isMixed = time.chance(0.2);
         for (Node node : cluster.nodes) {
             node.failoverSeconds = common;
             node.mayExtend = mayExtend;
-            node.isLegacy = isMixed && time.chance(0.5);
         }
         victim.failoverSeconds = time.oneOf(List.of(common, common, common, 60, DEFAULT_FAILOVER_SECONDS));
     }

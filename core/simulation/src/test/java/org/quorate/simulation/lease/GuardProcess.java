@@ -59,7 +59,7 @@ final class GuardProcess implements Guard.Host {
 
     void receive(Heartbeat heartbeat) {
         submit(() -> {
-            guard.receive(node.isLegacy ? LegacyGuard.incoming(heartbeat) : heartbeat, node.clock());
+            guard.receive(heartbeat, node.clock());
             if (heartbeat instanceof Heartbeat.Request && heartbeat.from() == node.cluster.victim().id) {
                 noteGrant();
             }
@@ -222,8 +222,7 @@ final class GuardProcess implements Guard.Host {
         submit(() -> {
             Optional<GuardHandover> handover = guard.handOver(node.clock());
             if (handover.isPresent()) {
-                replace(node.isLegacy ? handover.map(LegacyGuard::handover) : handover, mayBeSlow);
-                node.isLegacy = false;
+                replace(handover, mayBeSlow);
             } else if (attempts > 0) {
                 time.after(100, () -> upgrade(attempts - 1, mayBeSlow));
             } else {
@@ -252,7 +251,7 @@ final class GuardProcess implements Guard.Host {
 
     @Override
     public void send(int to, Heartbeat heartbeat) {
-        node.cluster.network.send(to, node.isLegacy ? LegacyGuard.outgoing(heartbeat) : heartbeat);
+        node.cluster.network.send(to, heartbeat);
     }
 
     @Override

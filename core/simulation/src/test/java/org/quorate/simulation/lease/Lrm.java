@@ -107,7 +107,7 @@ final class Lrm {
 
     private void extend(GuardStatus guard) {
         long until = guard.now() + LeaseTimes.extension(guard.leaseMillis(), node.cluster.roster);
-        boolean mayExtend = node.cluster.roster.deviceVotes() > 0 || (node.mayExtend && !node.isLegacy);
+        boolean mayExtend = node.cluster.roster.deviceVotes() > 0 || node.mayExtend;
         if (!mayExtend || guard.grantedUntil() >= guard.now() + guard.leaseMillis() - EXTEND_AFTER_MILLIS) {
             check(guard);
             return;
@@ -159,12 +159,8 @@ final class Lrm {
     }
 
     private void reportProgress(Store.View view) {
-        if (node.isLegacy) {
-            nextRound();
-        } else {
-            List<String> expected =
-                    view.services().stream().map(Store.Entry::sid).toList();
-            ask(new GuardRequest.Progress(true, expected, List.of()), _ -> nextRound());
-        }
+
+        List<String> expected = view.services().stream().map(Store.Entry::sid).toList();
+        ask(new GuardRequest.Progress(true, expected, List.of()), _ -> nextRound());
     }
 }

@@ -16,8 +16,6 @@ final class Node {
         WORST
     }
 
-    private static final int LEGACY_FAILOVER_SECONDS = 20;
-
     final int id;
     final Cluster cluster;
     final Watchdog watchdog;
@@ -28,9 +26,8 @@ final class Node {
     boolean mayExtend;
 
     /** Whether the node looks to its peers, and to the successor of its guard, like one of a release that sends no news. */
-    boolean isLegacy;
-
     int containments;
+
     GuardProcess guard;
     Lrm lrm;
 
@@ -61,9 +58,7 @@ final class Node {
     }
 
     GuardConfig config() {
-        int seconds =
-                isLegacy && LeaseTimes.hasProxmoxTiming(failoverSeconds) ? LEGACY_FAILOVER_SECONDS : failoverSeconds;
-        return new GuardConfig(id, cluster.roster, seconds, 5413, "key", true);
+        return new GuardConfig(id, cluster.roster, failoverSeconds, 5413, "key", true);
     }
 
     boolean isUp() {

@@ -120,11 +120,6 @@ public final class LogSinks implements NodeLog, AutoCloseable {
         }
     }
 
-    /** Returns how often a line was dropped since the start because a writer could not keep up. */
-    public long droppedLines() {
-        return streamQueue.dropped() + fileQueue.dropped();
-    }
-
     /** Writes the queued lines, waiting at most 3 s for each writer, and stops the writers. */
     @Override
     public void close() {

@@ -83,7 +83,6 @@ final class LogSinksTest {
         for (int i = 0; i < 20_000; i++) {
             sinks.log(LogSubsystem.MAIN, Level.NOTICE, "line %d", i);
         }
-        assertThat(sinks.droppedLines()).isPositive();
         release.countDown();
         sinks.close();
         assertThat(stderr.toString(StandardCharsets.UTF_8)).contains(" log lines were dropped because");

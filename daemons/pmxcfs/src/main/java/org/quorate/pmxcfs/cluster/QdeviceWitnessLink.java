@@ -71,7 +71,7 @@ public final class QdeviceWitnessLink implements WitnessLink {
             Channels.newOutputStream(device)
                     .write((WitnessRecord.COMMAND + ' ' + request.text() + '\n').getBytes(US_ASCII));
             String answer = new String(Channels.newInputStream(device).readNBytes(MAX_ANSWER_BYTES), US_ASCII);
-            // corosync's QDevice and that of 1.0.0 do not know the command.
+            // corosync's QDevice does not know the command.
             if (answer.startsWith("Error\n")) {
                 return Optional.of(WitnessRecord.NONE);
             }

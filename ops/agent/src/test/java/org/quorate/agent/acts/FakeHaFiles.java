@@ -97,6 +97,11 @@ final class FakeHaFiles implements ClusterFileSystem, PmxcfsControl {
     public void setModificationTime(String path, long seconds) {}
 
     @Override
+    public String proxmoxVersion(String node) {
+        return "";
+    }
+
+    @Override
     public void sync(int timeoutSeconds) {}
 
     @Override

@@ -4,6 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.github.difflib.DiffUtils;
+import com.github.difflib.UnifiedDiffUtils;
+import com.github.difflib.algorithm.Change;
+import com.github.difflib.patch.DeltaType;
+import com.github.difflib.patch.Patch;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -12,6 +17,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,6 +34,8 @@ import org.quorate.tools.output.JsonOutput;
 
 /** Formats the stored versions of a path as text or JSON. */
 public final class FileVersionsFormatter {
+    private static final int MOST_COMPARED_LINES = 4_000;
+
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
 
@@ -146,13 +154,32 @@ public final class FileVersionsFormatter {
             if (old == null || now == null) {
                 return "  (binary content)%n".formatted();
             }
-            List<String> lines = LineDiff.unified(old, now);
+            List<String> lines = hunks(old, now);
             StringBuilder text = new StringBuilder();
             lines.forEach(line -> text.append("  %s%n".formatted(line)));
             return text.toString();
         } catch (RefusedException notKept) {
             return "  (%s)%n".formatted(notKept.getMessage());
         }
+    }
+
+    /** The search for the shortest difference takes quadratic time. So a long stretch from the first change to the last counts as replaced. */
+    static List<String> hunks(List<String> old, List<String> now) {
+        int start = Arrays.mismatch(old.toArray(), now.toArray());
+        if (start < 0) {
+            return List.of();
+        }
+        int common = Math.min(old.size(), now.size()) - start;
+        int end = Math.min(
+                Arrays.mismatch(old.reversed().toArray(), now.reversed().toArray()), common);
+        Change all = new Change(DeltaType.CHANGE, start, old.size() - end, start, now.size() - end);
+        Patch<String> patch = old.size() + now.size() - 2 * (start + end) <= MOST_COMPARED_LINES
+                ? DiffUtils.diff(old, now)
+                : Patch.generate(old, now, List.of(all));
+        // The first two lines name the files.
+        return UnifiedDiffUtils.generateUnifiedDiff("", "", old, patch, 3).stream()
+                .skip(2)
+                .toList();
     }
 
     private byte[] content(Version version) throws IOException, RefusedException {

@@ -25,7 +25,6 @@ import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.store.ConfigurationReader;
 import org.quorate.ha.store.PveStore;
-import org.quorate.host.ProvingNodes;
 import org.quorate.management.ha.HaAssignments;
 import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.pmxcfs.backup.RestoreFilter;
@@ -37,7 +36,7 @@ import org.quorate.pmxcfs.control.RefusedException;
 final class HaRestoreRules implements RestoreFilter {
     /** The suffix covers drafts and temporary files. */
     private static final Pattern RUNTIME = Pattern.compile(
-            "(ha/(manager_status|master_term|crm_commands|confirmed_off|shutdown|downgrade|last-good)|nodes/[^/]+/lrm_status|priv/ha-lease\\.key|priv/ha-[^/]+\\.last-good)([./].*)?");
+            "(ha/(manager_status|master_term|crm_commands|confirmed_off|shutdown|last-good)|nodes/[^/]+/lrm_status|priv/ha-lease\\.key|priv/ha-[^/]+\\.last-good)([./].*)?");
 
     private static final String RUNTIME_REASON = "it is runtime state of the HA manager";
 
@@ -140,10 +139,7 @@ final class HaRestoreRules implements RestoreFilter {
         if (path.equals(RollingFile.NAME)) {
             return Optional.of("it would bring back an old rolling operation");
         }
-        if (PathNames.isBelow(path, ProvingNodes.PATH)) {
-            return Optional.of("it follows the releases that the nodes run now");
-        }
-        if (path.matches("priv/(off-nodes|boot-units)(/.*)?")) {
+        if (path.matches("priv/(off-nodes|boot-units|proving-nodes)(/.*)?")) {
             return Optional.of("it describes the nodes as they are now");
         }
         if (PathNames.isBelow(path, ClusterId.PATH.toString())) {

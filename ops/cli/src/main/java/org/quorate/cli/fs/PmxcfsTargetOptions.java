@@ -138,11 +138,6 @@ final class PmxcfsTargetOptions {
         }
         try (FileSystemClient client = running()) {
             return client.database();
-        } catch (RefusedException refused) {
-            if (refused.errno() != Errno.ENOSYS.number()) {
-                throw refused;
-            }
-            throw new IOException("the running pmxcfs is of an earlier release, which keeps no trees", refused);
         }
     }
 

@@ -27,8 +27,8 @@ import picocli.CommandLine.Parameters;
         name = "replay",
         description = "Replay a recording, and compare the node's outputs with the recorded ones."
                 + " Exit status: 0 if they are identical," + " 1 if they differ or the file is unreadable, 100 if the"
-                + " recording can only be shown: it lacks the node's start, or is from a development build or a"
-                + " later version that behaves differently.")
+                + " recording can only be shown: it lacks the node's start, or is from a version that may"
+                + " decide differently.")
 public final class ReplayCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FILE",

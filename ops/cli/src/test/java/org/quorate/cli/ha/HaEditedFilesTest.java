@@ -9,8 +9,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.ha.status.LrmStatus;
-import org.quorate.ha.status.LrmStatusJson;
 import org.quorate.ha.store.PveStore;
 
 /** Tests the commands on files that people or a newer Proxmox VE have written. */
@@ -23,15 +21,6 @@ class HaEditedFilesTest {
     HaEditedFilesTest(@TempDir Path mount) throws IOException {
         cluster = new HaFixture(mount);
         cluster.runWebAndDatabase();
-    }
-
-    private void setFeatureLevel(String node, int level) throws IOException {
-        String path = PveStore.lrmStatusPath(node);
-        LrmStatus lrm = LrmStatusJson.parse(cluster.read(path));
-        cluster.write(
-                path,
-                LrmStatusJson.format(new LrmStatus(
-                        lrm.state(), lrm.mode(), lrm.timestamp(), lrm.results(), lrm.guard(), lrm.failures(), level)));
     }
 
     @Test
@@ -89,11 +78,11 @@ class HaEditedFilesTest {
     }
 
     @Test
-    void newKeysAreRefusedWhileAnOlderManagerWouldSkipThem() throws IOException {
-        setFeatureLevel("node2", 0);
+    void newKeysAreRefusedWhileProxmoxsManagerWouldSkipThem() throws IOException {
+        cluster.write(PveStore.lrmStatusPath("node2"), "{\"timestamp\": 1}");
         assertThat(cluster.refusal("set " + WEB + " --check-interval 5")).contains("does not know the property");
         assertThat(cluster.refusal("rules add node-affinity off --affinity negative --nodes node3 --resources " + WEB))
-                .contains("'node2' is an older release");
+                .contains("'node2' is that of Proxmox VE");
     }
 
     @Test

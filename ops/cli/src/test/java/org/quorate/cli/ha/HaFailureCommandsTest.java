@@ -29,14 +29,14 @@ final class HaFailureCommandsTest {
     HaFailureCommandsTest(@TempDir Path mount) throws IOException {
         ha = new HaFixture(mount);
         ha.runWebAndDatabase();
-        report("node1", 1, "\"count\": 2, \"reason\": \"it has exited\", \"given_up\": 1");
+        report("node1", "\"count\": 2, \"reason\": \"it has exited\", \"given_up\": 1");
         ha.duringPause = this::playMaster;
     }
 
-    private void report(String node, int features, String failure) throws IOException {
+    private void report(String node, String failure) throws IOException {
         ha.write(PveStore.lrmStatusPath(node), """
     {"state": "active", "timestamp": %d,
-     "quorate": {"guard": "armed", "watchdog": 1, "features": %d, "failures": {"%s": {%s}}}}""".formatted(NOW, features, WEB, failure));
+     "quorate": {"guard": "armed", "watchdog": 1, "features": 4, "failures": {"%s": {%s}}}}""".formatted(NOW, WEB, failure));
     }
 
     private void playMaster() {
@@ -63,30 +63,14 @@ final class HaFailureCommandsTest {
     }
 
     @Test
-    void theCheckOfAGuestCanBeDeletedInTheErrorStateAndWithoutAResource() throws IOException {
-        ha.write("ha/resources.cfg", "vm: 100\n");
-        ha.changeStatus(status -> status.services.put("vm:100", new ServiceEntry(ServiceState.ERROR, "node1", "uid")));
-        ha.write(
-                "ha/quorate.cfg",
-                "guest: 100\n\tcheck agent\n\ton-isolation kill\n\nguest: 101\n\tcheck-interval 5\n\nguest: 999\n\tready-timeout 90\n");
-        assertThat(ha.refusal("set 100 --delete check,on-isolation")).contains("in error state");
-        assertThat(ha.refusal("set 100 --delete check --state started")).contains("in error state");
-        assertThat(ha.refusal("set ct:100 --delete check")).contains("no such resource");
-        ha.output("set 100 --delete check");
-        ha.output("set 101 --delete check-interval");
-        ha.output("set 999 --delete ready-timeout");
-        assertThat(ha.read("ha/quorate.cfg").strip()).isEqualTo("guest: 100\n\ton-isolation kill");
-    }
-
-    @Test
     void commandsThatWouldNotWorkAreRefused() throws IOException {
-        report("node2", 1, "\"reason\": \"no carrier\", \"blocked\": 1");
+        report("node2", "\"reason\": \"no carrier\", \"blocked\": 1");
         assertThat(ha.refusal("relocate " + WEB + " node2")).contains("because no carrier");
         ha.changeEntry(WEB, entry -> entry.state = ServiceState.ERROR);
         assertThat(ha.refusal("restart " + WEB)).contains("in the state error");
         ha.output("cleanup " + WEB);
-        report("node1", 0, "");
-        assertThat(ha.refusal("cleanup " + WEB)).contains("an earlier release");
+        ha.write(PveStore.lrmStatusPath("node1"), "{\"state\": \"active\", \"timestamp\": " + NOW + "}");
+        assertThat(ha.refusal("cleanup " + WEB)).contains("that of Proxmox VE");
         assertThat(ha.read(PveStore.COMMANDS)).isEqualTo("cleanup " + WEB + "\n");
     }
 
@@ -94,7 +78,7 @@ final class HaFailureCommandsTest {
     void aMoveIsRefusedIfAPartnerCannotFollow() throws IOException {
         String relocate = "relocate " + HaFixture.DB + " node2";
         ha.output("rules add resource-affinity pair --affinity positive --resources " + WEB + ',' + HaFixture.DB);
-        report("node2", 1, "\"reason\": \"no carrier\", \"blocked\": 1");
+        report("node2", "\"reason\": \"no carrier\", \"blocked\": 1");
         assertThat(ha.refusal(relocate)).contains(WEB + "', because no carrier");
         ha.write("ha/quorate-resources.cfg", "systemd: db.service\n\nsystemd: web.service\ntypo\n");
         assertThat(ha.refusal(relocate)).contains("line 4 cannot be read");

@@ -167,7 +167,8 @@ class HaLeaseCommandsTest {
     }
 
     @Test
-    void theOrderOfGuestsNeedsThisReleaseOnAllNodesAndLeavesNoKeyWhenItIsOff() throws IOException {
+    void theOrderOfGuestsNeedsQuoratesManagerOnAllNodesAndLeavesNoKeyWhenItIsOff() throws IOException {
+        cluster.write(PveStore.lrmStatusPath("node2"), "{\"timestamp\": 1}");
         assertThat(cluster.refusal("options --guest-order 300")).contains("does not know the option 'guest-order'");
         for (String node : List.of("node1", "node2", "node3")) {
             cluster.write(PveStore.lrmStatusPath(node), "{\"quorate\": {\"features\": 3}}");

@@ -57,7 +57,6 @@ class HaServiceOptionsTest {
             add ocf:data --agent heartbeat:Missing | /usr/lib/ocf/resource.d/heartbeat/Missing is not an executable file
             add ocf:data --agent ../../bin:sh | is not the name of an agent
             add vm:100 --check tcp:22 | this would test the node, not the guest
-            add vm:100 --check agent | is an older release, and does not know the checks of guests
             add ct:200 --check agent | only a VM has a guest agent
             set systemd:web.service --check agent | only a VM has a guest agent
             add vm:100 --failure-timeout 5 | only resources of the type systemd or ip or ocf have it
@@ -220,10 +219,10 @@ class HaServiceOptionsTest {
     }
 
     @Test
-    void anOlderManagerPreventsOnlyWhatItDoesNotKnow() throws IOException {
-        cluster.write("nodes/node2/lrm_status", "{\"timestamp\": 1, \"quorate\": {\"guard\": \"armed\"}}");
+    void proxmoxsManagerPreventsOnlyWhatItDoesNotKnow() throws IOException {
+        cluster.write("nodes/node2/lrm_status", "{\"timestamp\": 1}");
 
-        assertThat(cluster.refusal("add ip:10.0.0.5")).contains("node 'node2' is an older release");
+        assertThat(cluster.refusal("add ip:10.0.0.5")).contains("node 'node2' is that of Proxmox VE");
         assertThat(cluster.refusal("set " + WEB + " --check tcp:80")).contains("does not know the property 'check'");
         cluster.output("add systemd:mail.service --c 'the abbreviation still means comment'");
     }

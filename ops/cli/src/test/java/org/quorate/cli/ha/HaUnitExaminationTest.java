@@ -9,8 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.host.systemd.Confinement;
 import org.quorate.host.systemd.UnitReport;
 
@@ -37,7 +35,6 @@ class HaUnitExaminationTest {
                 List.of(),
                 Map.of(),
                 List.of(),
-                true,
                 List.of(),
                 node.equals("node2") ? List.of("/var/lib/app") : List.of()));
 
@@ -52,9 +49,8 @@ class HaUnitExaminationTest {
         assertThat(cluster.run(ADD + " --on-isolation freeze").err()).contains("or kill if its stop would act");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void dependentUnitsAreNamedOnceAndAnOlderNodeIsWarnedOf(boolean containsFully) {
+    @Test
+    void dependentUnitsAreNamedOnce() {
         cluster.units = (_, _) -> Optional.of(new UnitReport(
                 true,
                 false,
@@ -63,14 +59,11 @@ class HaUnitExaminationTest {
                 List.of(),
                 Map.of(),
                 List.of("job.service"),
-                containsFully,
                 List.of(),
                 List.of()));
 
         String notes = cluster.run(ADD).err();
         assertThat(notes).contains("are contained with it: job.service.");
-        assertThat(notes.contains("is upgraded, the units that depend on it can keep running"))
-                .isEqualTo(!containsFully);
     }
 
     @Test
@@ -118,7 +111,7 @@ class HaUnitExaminationTest {
         cluster.write("priv/off-nodes/node3", "absent\n");
         assertThat(cluster.refusal(ADD)).as("without a list").contains("--disabled-on node3");
         cluster.write("priv/boot-units/node3", "ssh.service\n");
-        assertThat(cluster.refusal(ADD)).as("after a downgrade").contains("--disabled-on node3");
+        assertThat(cluster.refusal(ADD)).as("without Quorate").contains("--disabled-on node3");
         cluster.write("priv/proving-nodes/node3", "");
         assertThat(cluster.refusal("add systemd:ssh.service")).contains("--disabled-on node3");
 
@@ -130,16 +123,7 @@ class HaUnitExaminationTest {
     void aNodeThatIsOffOnPurposeNeedsTheWordIfItStartsAPartOfTheUnit() throws IOException {
         Confinement confined = new Confinement(Confinement.Level.CONFINED, "it is confined");
         cluster.units = (_, _) -> Optional.of(new UnitReport(
-                true,
-                true,
-                false,
-                confined,
-                List.of("app@main.service"),
-                Map.of(),
-                List.of(),
-                true,
-                List.of(),
-                List.of()));
+                true, true, false, confined, List.of("app@main.service"), Map.of(), List.of(), List.of(), List.of()));
         cluster.setMembers(true, false);
         cluster.write("priv/off-nodes/node3", "absent\n");
         cluster.write("priv/proving-nodes/node3", "");
@@ -169,7 +153,6 @@ class HaUnitExaminationTest {
                 List.of(),
                 sharedParts,
                 List.of(),
-                true,
                 List.of(hazards),
                 List.of()));
     }

@@ -69,8 +69,8 @@ class HaUnprivilegedCallerTest {
 
     private static Optional<UnitReport> report(boolean isSetUp) {
         Confinement confined = new Confinement(Confinement.Level.CONFINED, "it is");
-        return Optional.of(new UnitReport(
-                true, false, isSetUp, confined, List.of(), Map.of(), List.of(), true, List.of(), List.of()));
+        return Optional.of(
+                new UnitReport(true, false, isSetUp, confined, List.of(), Map.of(), List.of(), List.of(), List.of()));
     }
 
     @ParameterizedTest
@@ -141,7 +141,7 @@ class HaUnprivilegedCallerTest {
     void onlyRootSeesASecret(String check) throws IOException {
         HaFixture.Result added =
                 cluster.run("add ocf:data --agent heartbeat:Filesystem --params word=hunter2 --check '" + check + "'");
-        assertThat(added.err()).contains("www-data can read", "'node1' is an older release");
+        assertThat(added.err()).doesNotContain("hunter2");
 
         Map<String, String> data = Map.of("sid", "ocf:data");
         assertThat(List.of(run(HaRequest.LIST_RESOURCES, Map.of()), run(HaRequest.READ_RESOURCE, data)))
@@ -149,25 +149,16 @@ class HaUnprivilegedCallerTest {
         assertThat(run(HaRequest.EXPLAIN, data)).contains("Its check is").doesNotContain("hunter2");
         assertThat(cluster.output("explain ocf:data")).contains("hunter2");
 
-        for (String node : List.of("node1", "node2", "node3")) {
-            String status = "nodes/" + node + "/lrm_status";
-            cluster.write(status, cluster.read(status).replace("\"features\": 1", "\"features\": 2"));
-        }
         Map<String, String> other =
                 Map.of("sid", "ocf:other", "agent", "heartbeat:Filesystem", "params", "a=b", "check", "exec:true");
         assertThat(new HaOperations(cluster.host(), _ -> {})
                         .dryRun(HaRequest.ADD_RESOURCE, other)
                         .changedFiles()
                         .values())
-                .contains(check + "\n", "word=hunter2\n", "a=b\n", "exec:true\n");
-        assertThat(cluster.run("set ocf:data --check '" + check + "'").err()).isEmpty();
+                .contains("a=b\n", "exec:true\n");
         assertThat(cluster.read(UNITS)).doesNotContain("hunter2");
         assertThat(cluster.output("config")).contains("check " + check, "params word=hunter2");
 
-        for (String node : List.of("node1", "node2", "node3")) {
-            String status = "nodes/" + node + "/lrm_status";
-            cluster.write(status, cluster.read(status).replace("\"features\": 2", "\"features\": 3"));
-        }
         cluster.output("add vm:100 --check '" + check + "'");
         Map<String, String> guest = Map.of("sid", "vm:100");
         assertThat(run(HaRequest.LIST_RESOURCES, Map.of())

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param load the one-minute load average
  * @param governor the frequency governor of the first CPU; empty without cpufreq
  * @param driver the cpufreq driver
- * @param runQueue {@code null} from an older release
+ * @param runQueue {@code null} in an old report archive
  */
 public record CpuAndMemoryFacts(
         int processors,
@@ -26,10 +26,5 @@ public record CpuAndMemoryFacts(
      */
     public boolean isOverloaded() {
         return runQueue != null && Math.min(load, runQueue.runnable()) >= (double) OVERLOAD_PER_CPU * runQueue.cpus();
-    }
-
-    /** Returns whether the load average suggests an overload on an older release, whose probes do not allow for one. */
-    public boolean mayHaveStarvedProbes() {
-        return runQueue == null && load >= (double) OVERLOAD_PER_CPU * processors;
     }
 }

@@ -277,11 +277,8 @@ public record NodeFacts(
                                 && !tree.hasJoinJournal());
     }
 
-    /** Returns whether the node is overloaded or, for an older release, whether a high load has cost it facts. */
     public boolean isOverloaded() {
-        return machine != null
-                && (machine.isOverloaded()
-                        || (machine.mayHaveStarvedProbes() && unknown.containsValue(UnknownReason.STARVED)));
+        return machine != null && machine.isOverloaded();
     }
 
     /**

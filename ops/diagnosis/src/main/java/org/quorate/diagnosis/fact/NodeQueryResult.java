@@ -37,10 +37,6 @@ public record NodeQueryResult(
     /** The failure of a node that was left out on purpose. */
     public static final String NOT_QUERIED = "not queried";
 
-    public NodeQueryResult {
-        sshFailed |= LegacyFaultCodes.hasSshFailed(failure);
-    }
-
     /** Creates the result of a query in which ssh has not failed. */
     public NodeQueryResult(
             long id,

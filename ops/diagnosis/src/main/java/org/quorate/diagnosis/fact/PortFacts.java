@@ -31,12 +31,6 @@ public record PortFacts(
         HANDSHAKE
     }
 
-    public PortFacts {
-        if (fault == null && !failure.isEmpty()) {
-            fault = LegacyFaultCodes.ofPort(failure);
-        }
-    }
-
     /** Describes a port that has not completed a handshake. */
     public static PortFacts failed(String address, int port, Fault fault, String failure, String holder) {
         return new PortFacts(address, port, failure, holder, "", 0, fault);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param listeners the ports that are in use here
  * @param reclaimableKib what ZFS would give back of its cache, which the kernel does not count as available
  * @param superseded whether these are the previous results, up to three minutes old, because new ones are not ready
- * @param inventory {@code null} without a service of systemd, and from release 1.0.0
+ * @param inventory {@code null} without a service of systemd, and in an old report archive
  */
 public record PreflightFacts(
         List<Placement> placements,
@@ -68,7 +68,7 @@ public record PreflightFacts(
      * @param startMs how long its start took, if it runs here; otherwise 0
      * @param needsReplicas whether it is a guest with disks on local ZFS; {@code null} from a release that examines no replicas
      * @param replicas on a standby, the replicas of those disks that a job sends here
-     * @param usage {@code null} from release 1.0.0
+     * @param usage {@code null} in an old report archive
      */
     public record Service(
             String id,

@@ -1,7 +1,6 @@
 package org.quorate.diagnosis.fact;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What Quorate's pmxcfs says about its own replication.
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param stalledMs for how long writes have had to wait
  * @param reason what they wait for
  * @param awaited the nodes that the reason names
- * @param waitsForCorosync {@code null} from an older pmxcfs; see {@link #isHeldUpByCorosync}
+ * @param waitsForCorosync whether corosync holds the writes up, so that the awaited nodes are not at fault
  * @param refusedVersion the config_version of the corosync.conf that this node has refused or rolled back; otherwise 0
  * @param refusal the reason for that
  * @param newerFilesOn the absent nodes for which writes wait, because they may have newer files
@@ -27,7 +26,7 @@ public record ReplicationFacts(
         long stalledMs,
         String reason,
         List<Long> awaited,
-        @Nullable Boolean waitsForCorosync,
+        boolean waitsForCorosync,
         long refusedVersion,
         String refusal,
         List<Long> newerFilesOn,
@@ -38,10 +37,5 @@ public record ReplicationFacts(
     /** Returns whether pmxcfs has left the group, and stays out until it is restarted. */
     public boolean hasGivenUp() {
         return mode.endsWith("ERROR");
-    }
-
-    /** Returns whether corosync holds the writes up, so that the awaited nodes are not at fault. */
-    public boolean isHeldUpByCorosync() {
-        return waitsForCorosync != null ? waitsForCorosync : LegacyFaultCodes.waitsForCorosync(reason);
     }
 }

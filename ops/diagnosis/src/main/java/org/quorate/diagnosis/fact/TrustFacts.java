@@ -35,12 +35,6 @@ public record TrustFacts(List<Certificate> certificates, List<String> sshFaults,
         KEYS_NOT_SHARED
     }
 
-    public TrustFacts {
-        if (sshCodes.isEmpty()) {
-            sshCodes = sshFaults.stream().map(LegacyFaultCodes::ofSsh).toList();
-        }
-    }
-
     /** Creates the facts of a node whose ssh has no fault. */
     public TrustFacts(List<Certificate> certificates) {
         this(certificates, List.of(), List.of());
@@ -69,11 +63,5 @@ public record TrustFacts(List<Certificate> certificates, List<String> sshFaults,
             @Nullable CertificateFault code,
             long notBeforeMs,
             long notAfterMs,
-            boolean ofCluster) {
-        public Certificate {
-            if (code == null && !fault.isEmpty()) {
-                code = LegacyFaultCodes.ofCertificate(fault);
-            }
-        }
-    }
+            boolean ofCluster) {}
 }

@@ -47,9 +47,7 @@ public record UnitDetails(
     public record Problem(String code, String subcode, String text, long ageMs, boolean hasExited) {
         /** Returns whether the QDevice has refused qnetd's certificate. */
         public boolean distrustsQnetd() {
-            return subcode.isEmpty()
-                    ? LegacyFaultCodes.distrustsQnetd(code, text)
-                    : subcode.equals(QdeviceProblemCodes.UNTRUSTED_CERTIFICATE);
+            return subcode.equals(QdeviceProblemCodes.UNTRUSTED_CERTIFICATE);
         }
     }
 

@@ -70,9 +70,7 @@ final class PmxcfsHealthQuery {
                         1000 * number(values.getOrDefault("stalled", "")),
                         values.getOrDefault("reason", ""),
                         numbers(values.getOrDefault("awaited", "")),
-                        Optional.ofNullable(values.get("waits-for-corosync"))
-                                .map(Boolean::valueOf)
-                                .orElse(null),
+                        Boolean.parseBoolean(values.get("waits-for-corosync")),
                         isRefused ? number(refusal.group(1)) : 0,
                         isRefused ? refusal.group(2) : "",
                         numbers(values.getOrDefault("newer-files-on", "")),

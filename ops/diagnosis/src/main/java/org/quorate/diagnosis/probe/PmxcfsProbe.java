@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -105,24 +104,15 @@ public final class PmxcfsProbe {
         }
     }
 
-    /**
-     * Returns the first of these files of the mount that exists. A child process reads it, because the mount may hang.
-     *
-     * @param names paths relative to the mount
-     */
-    public static String firstOf(NodePaths nodePaths, ProbeDeadline probeDeadline, String... names) throws IOException {
+    /** Returns a file, by its path below the mount. A child process reads it, because the mount may hang. */
+    public static String fileOf(NodePaths nodePaths, ProbeDeadline probeDeadline, String name) throws IOException {
         String mount = nodePaths.mount().toString();
         if (ProbeSubprocess.isStuckOn(mount)) {
             throw new IOException(mount + " does not answer");
         }
         // A process that hangs is remembered by its last argument, which is therefore the mount.
-        List<String> arguments = new ArrayList<>(List.of(
-                "-c",
-                "for mount; do :; done; cd \"$mount\" && for file; do [ -f \"$file\" ] && exec cat -- \"$file\"; done",
-                "-"));
-        arguments.addAll(List.of(names));
-        arguments.add(mount);
-        return ProbeSubprocess.output(probeDeadline, "sh", arguments.toArray(String[]::new));
+        return ProbeSubprocess.output(
+                probeDeadline, "sh", "-c", "cd \"$2\" && [ -f \"$1\" ] && exec cat -- \"$1\"", "-", name, mount);
     }
 
     private static Reading open(NodePaths nodePaths, String[] parts, ProbeDeadline probeDeadline) throws IOException {

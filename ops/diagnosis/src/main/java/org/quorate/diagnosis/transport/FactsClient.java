@@ -93,7 +93,7 @@ final class FactsClient {
             return new NodeQueryResult(
                     node.id(),
                     node.name(),
-                    StarvedTimeouts.read(answer.path("facts")),
+                    FactsJson.read(answer.path("facts")),
                     address,
                     "",
                     FactsResponse.skewMs(answer, sentMs, receivedMs),

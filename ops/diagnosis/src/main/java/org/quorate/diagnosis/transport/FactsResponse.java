@@ -5,12 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.HealthFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.probe.FactsJson;
@@ -26,19 +23,19 @@ public final class FactsResponse {
     /** The route, relative to {@code /api2/json}. */
     public static final String PATH = "/quorate/facts";
 
-    /** The request header with the time in ms for which the asking node lets this one probe. Older releases send none, and ignore it. */
+    /** The request header with the time in ms for which the asking node lets this one probe. */
     public static final String BUDGET_HEADER = "Quorate-Budget";
 
     /** The request header with the time in ms up to which an overload may stretch the budget. */
     public static final String LIMIT_HEADER = "Quorate-Timeout";
 
-    /** The request header that is {@code true} in a routine examination. Older releases ignore it. */
+    /** The request header that is {@code true} in a routine examination. */
     public static final String ROUTINE_HEADER = "Quorate-Routine";
 
     /** The header that is {@code true} in a request for the {@link HealthFacts} alone, and in a response that has no more. */
     public static final String HEALTH_HEADER = "Quorate-Health-Only";
 
-    /** The limit for an older release, which does not wait for an overloaded node. */
+    /** The limit for a client that names none. */
     private static final Duration LEAST_LIMIT = NodeFactsCollector.LONGEST_BUDGET.plusMillis(200);
 
     /** The part of a query's time that is reserved for the handshake and the transfer on a busy machine. */
@@ -51,7 +48,7 @@ public final class FactsResponse {
     }
 
     private final Source facts;
-    private volatile @Nullable NodeFacts last;
+    private @Nullable NodeFacts last;
     private byte[] lastJson = new byte[0];
 
     /** @param facts collects the facts within a budget, which an overload may stretch up to a limit */
@@ -104,12 +101,6 @@ public final class FactsResponse {
     private static Duration parse(String header, Duration least, Duration most) {
         return Duration.ofMillis(Math.clamp(
                 header.matches("[0-9]{1,9}") ? Long.parseLong(header) : 0, least.toMillis(), most.toMillis()));
-    }
-
-    /** Returns the proof of a response, if this node has an authkey. */
-    public Optional<String> proof(String challenge, InetAddress local, byte[][] body) {
-        NodeFacts known = last;
-        return FactsProof.of(known == null ? CorosyncSettings.NONE : known.written(), challenge, local, body);
     }
 
     private synchronized byte[] json(NodeFacts current) throws IOException {

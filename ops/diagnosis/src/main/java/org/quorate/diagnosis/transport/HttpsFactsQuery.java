@@ -2,16 +2,14 @@ package org.quorate.diagnosis.transport;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import org.quorate.diagnosis.fact.CorosyncSettings;
@@ -26,11 +24,11 @@ import org.quorate.host.ApiClient;
 import org.quorate.host.PeerClient;
 import org.quorate.host.PeerConnection;
 import org.quorate.host.PeerProof;
-import org.quorate.posix.net.NameResolver;
+import org.quorate.host.StandardPaths;
 
 /**
  * Asks the quorate-api service of one node for its facts. The node may prove either the authkey or the ticket key, because a broken node has
- * often lost one of them. A server that proves neither is asked without credentials, as a node of an earlier release must be.
+ * often lost one of them. A server that proves neither is asked without credentials, for the cluster that it claims.
  */
 final class HttpsFactsQuery {
     /** Setting up TLS takes a new JVM half a second, so one thread does it, once. */
@@ -62,7 +60,7 @@ final class HttpsFactsQuery {
     }
 
     NodeQueryResult ask() throws IOException {
-        PeerClient.Peer peer = PeerClient.Peer.member(node.name(), ManagementAddresses.withLinks(site, node));
+        PeerClient.Peer peer = new PeerClient.Peer(node.name(), ManagementAddresses.withLinks(site, node));
         List<Integer> ports = PeerClient.usualPorts();
         CountDownLatch arrival = new CountDownLatch(1);
         LoadQuery.accompany(arrival, deadline, () -> {
@@ -71,7 +69,7 @@ final class HttpsFactsQuery {
             }
         });
         try (PeerConnection connection = connect(peer, ports)) {
-            return deadline.await(ProbeDeadline.begin("asking", () -> query(peer, connection)));
+            return deadline.await(ProbeDeadline.begin("asking", () -> query(connection)));
         } catch (IOException e) {
             throw new IOException("port " + ports.getFirst() + ": " + e.getMessage(), e);
         } finally {
@@ -81,21 +79,18 @@ final class HttpsFactsQuery {
 
     private PeerConnection connect(PeerClient.Peer peer, List<Integer> ports) throws IOException {
         List<PeerClient.Key> keys = List.of(
-                new PeerClient.Key(PeerProof.Kind.AUTHKEY, () -> FactsProof.key(own)),
-                new PeerClient.Key(PeerProof.Kind.TICKET_KEY, () -> readFromMount("priv/authkey.key")));
+                new PeerClient.Key(PeerProof.Kind.AUTHKEY, this::authkey),
+                new PeerClient.Key(PeerProof.Kind.TICKET_KEY, this::ticketKey));
         return deadline.await(CLIENT).connect(peer, ports, keys, deadline);
     }
 
-    private NodeQueryResult query(PeerClient.Peer peer, PeerConnection connection) throws IOException {
+    private NodeQueryResult query(PeerConnection connection) throws IOException {
         long sentMs = System.currentTimeMillis();
-        String challenge = UUID.randomUUID().toString();
         ApiClient.Response response = connection.send(
                 "GET",
                 FactsResponse.PATH,
                 Map.of(),
                 Map.of(
-                        FactsProof.CHALLENGE_HEADER,
-                        challenge,
                         FactsResponse.BUDGET_HEADER,
                         FactsResponse.budgetHeader(deadline.left()),
                         FactsResponse.ROUTINE_HEADER,
@@ -107,30 +102,25 @@ final class HttpsFactsQuery {
                 limits(FactsJson.MAX_RESPONSE_BYTES));
         if (response.status() != HttpURLConnection.HTTP_OK) {
             throw new IOException("HTTP status " + response.status()
-                    + ": the service is not quorate-api, is an older release, or has no key of this node");
+                    + ": the service is not quorate-api, or has no key of this node");
         }
-        String address = connection.endpoint().address();
-        boolean isProven = connection.isProven() || hasOldProof(peer, address, challenge, response);
-        NodeQueryResult result = FactsClient.result(node, address, response.body(), "/data", sentMs, isProven);
-        if (isProven) {
-            deadline.await(CLIENT).remember(peer, connection.endpoint());
-            return result;
-        }
-        // The checks would report what is missing from an answer for strangers.
-        boolean isWhole = reach == Reach.HEALTH || !response.headers().containsKey(FactsResponse.HEALTH_HEADER);
-        return peer.mayBeOld() && isWhole ? result : withoutFacts(result);
+        NodeQueryResult result = FactsClient.result(
+                node, connection.endpoint().address(), response.body(), "/data", sentMs, connection.isProven());
+        return connection.isProven() ? result : withoutFacts(result);
     }
 
-    /**
-     * A node of an earlier release proves its answer with the authkey. Its certificate counts only in a cluster without an authkey file,
-     * where it has nothing better.
-     */
-    private boolean hasOldProof(PeerClient.Peer peer, String address, String challenge, ApiClient.Response response)
-            throws IOException {
-        InetAddress server = InetAddress.ofLiteral(NameResolver.numeric(address));
-        return FactsProof.of(own, challenge, server, response.body())
-                .map(response.headers().getOrDefault(FactsProof.PROOF_HEADER, "")::equals)
-                .orElseGet(() -> peer.mayBeOld() && hasCertificate(response.fingerprint()));
+    /** Returns no bytes if this process cannot read the file. A key in corosync.conf is not used, because a proof could give a typed key away. */
+    private byte[] authkey() {
+        String named = own.text("totem.keyfile");
+        Path file = named.isEmpty() ? StandardPaths.AUTHKEY : Path.of(named);
+        if (!Files.isRegularFile(file)) {
+            return new byte[0];
+        }
+        try (InputStream key = Files.newInputStream(file)) {
+            return key.readNBytes(PeerProof.MAX_AUTHKEY_BYTES);
+        } catch (IOException onlyForRoot) {
+            return new byte[0];
+        }
     }
 
     /** Keeps only what the answer claims about the machine's cluster, because that would explain why it has no key of this one. */
@@ -150,22 +140,11 @@ final class HttpsFactsQuery {
         return new ApiClient.Limits(deadline.limit(), deadline.limit(), bodyBytes);
     }
 
-    private boolean hasCertificate(String fingerprint) {
-        String directory = "nodes/" + node.name() + '/';
-        byte[] pem = readFromMount(directory + "pveproxy-ssl.pem", directory + "pve-ssl.pem");
+    /** Returns no bytes if {@code /etc/pve} cannot be read. */
+    private byte[] ticketKey() {
         try {
-            return ApiClient.fingerprint(
-                            CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem)))
-                    .equals(fingerprint);
-        } catch (CertificateException noneKnown) {
-            return false;
-        }
-    }
-
-    /** Returns the first of these files that exists in {@code /etc/pve}, or no bytes. */
-    private byte[] readFromMount(String... names) {
-        try {
-            return PmxcfsProbe.firstOf(site, deadline.less(100), names).getBytes(UTF_8);
+            return PmxcfsProbe.fileOf(site, deadline.less(100), "priv/authkey.key")
+                    .getBytes(UTF_8);
         } catch (IOException unreadable) {
             return new byte[0];
         }

@@ -58,13 +58,10 @@ public final class LoadQuery {
     /** Extends the deadline if the response justifies that. Returns whether it is worth asking again. */
     static boolean apply(ApiClient.Response response, ProbeDeadline deadline) throws IOException {
         boolean hasRoute = response.status() == HttpURLConnection.HTTP_OK;
-        // An older release shows that it is alive by refusing the request. It does not stretch its probes, so one
-        // extension is enough.
         if (hasRoute
-                ? FactsJson.parseResponse(response.body())
+                && FactsJson.parseResponse(response.body())
                         .at("/data/overloaded")
-                        .asBoolean()
-                : ApiClient.SERVER.equals(response.headers().get("Server"))) {
+                        .asBoolean()) {
             deadline.extend(EXTENSION);
         }
         return hasRoute;

@@ -62,7 +62,7 @@ final class ManagementAddresses {
     }
 
     private static Members read(NodePaths site, ProbeDeadline deadline) throws IOException {
-        return Members.parse(PmxcfsProbe.firstOf(site, deadline, Members.FILE));
+        return Members.parse(PmxcfsProbe.fileOf(site, deadline, Members.FILE));
     }
 
     private static Optional<String> addressOf(Members members, CorosyncSettings.ConfiguredNode node) {

@@ -20,7 +20,7 @@ class PmxcfsHealthQueryTest {
                         12_000,
                         "",
                         List.of(2L, 3L),
-                        null,
+                        false,
                         7,
                         "no key",
                         List.of(3L),
@@ -32,12 +32,12 @@ class PmxcfsHealthQueryTest {
     }
 
     @Test
-    void theSentenceCountsOnlyWithoutTheCode() {
+    void onlyTheCodeSaysThatCorosyncIsAwaited() {
         assertThat(List.of(
                         "reason corosync is slow",
                         "reason the ring is slow\nwaits-for-corosync true",
                         "reason corosync.conf is locked\nwaits-for-corosync false"))
-                .map(text -> PmxcfsHealthQuery.parse(text).replication().isHeldUpByCorosync())
-                .containsExactly(true, true, false);
+                .map(text -> PmxcfsHealthQuery.parse(text).replication().waitsForCorosync())
+                .containsExactly(false, true, false);
     }
 }

@@ -29,10 +29,8 @@ class LoadQueryTest {
     }
 
     @Test
-    void anOlderReleaseGetsOneExtensionAndAnotherProgramNone() throws IOException {
-        assertThat(asksAgain(401, "pve-api-daemon/3.0", "null")).isFalse();
-        assertThat(deadline.isOver()).isTrue();
+    void aRefusalGetsNoExtension() throws IOException {
         assertThat(asksAgain(401, ApiClient.SERVER, "null")).isFalse();
-        assertThat(deadline.isOver()).isFalse();
+        assertThat(deadline.isOver()).isTrue();
     }
 }

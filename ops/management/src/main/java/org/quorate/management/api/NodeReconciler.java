@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.quorate.host.ProvingNodes;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.change.ExpectedVotesOverride;
@@ -21,12 +20,12 @@ import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.host.QuorateNodes;
 import org.quorate.management.join.JoinRecoveryLog;
 import org.quorate.management.join.PendingJoin;
 import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.keys.InheritedSshKeys;
 import org.quorate.management.keys.JoinToken;
-import org.quorate.management.keys.ProvingNodeList;
 import org.quorate.management.keys.RootPasswordChanges;
 import org.quorate.management.spi.FileAccess;
 
@@ -97,11 +96,11 @@ public final class NodeReconciler {
                     () -> ifFree(etcPve.isQuorate() && certificates.needsCaRenewal(), () -> certificates.renewCa(log)));
             attempt("renewing this node's certificate", this::renewCertificate);
         }
-        ProvingNodeList proving = new ProvingNodeList(managedHost);
         attempt(
-                "adding this node to " + ProvingNodes.DIRECTORY,
-                () -> ifFree(proving.lacksThisNode() && !JoinRecoveryLog.isPending(managedHost), proving::addThisNode));
-        attempt("copying " + ProvingNodes.DIRECTORY, proving::updateCopy);
+                "adding this node to " + QuorateNodes.PATH,
+                () -> ifFree(
+                        QuorateNodes.lacks(managedHost) && !JoinRecoveryLog.isPending(managedHost),
+                        () -> QuorateNodes.add(managedHost)));
         attempt("publishing the change of root's password", password::publish);
         attempt(
                 "releasing leftover cluster locks",

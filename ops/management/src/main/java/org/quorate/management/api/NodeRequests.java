@@ -189,8 +189,7 @@ final class NodeRequests {
         } catch (OperationException refusal) {
             // The caller's login is good, so it must not get the status that asks for another.
             throw refusal.kind() == OperationException.Kind.NOT_LOGGED_IN
-                    ? new OperationException(
-                            "node '" + name + "' refuses this node's ticket; check its clock, or upgrade it")
+                    ? new OperationException("node '" + name + "' refuses this node's ticket; check its clock")
                     : refusal;
         }
     }

@@ -153,11 +153,8 @@ public final class AuthkeyRotation {
             try {
                 new PeerApiClient(managedHost).call(node, PeerApiClient.QUESTION_SECONDS, "POST", path, parameters);
             } catch (IOException e) {
-                OperationException exception = OperationException.of(e);
-                throw new OperationException(
-                        exception.kind() == OperationException.Kind.UNKNOWN_REQUEST
-                                ? "node '" + node.name() + "' cannot rotate its key; upgrade Quorate there"
-                                : "node '" + node.name() + "' did not store the key: " + exception.text());
+                throw new OperationException("node '" + node.name() + "' did not store the key: "
+                        + OperationException.of(e).text());
             }
         }
     }

@@ -10,7 +10,6 @@ import org.quorate.ha.config.ResourceSecrets;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.store.ConfigurationReader;
 import org.quorate.ha.store.PveStore;
-import org.quorate.host.ProvingNodes;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -24,6 +23,7 @@ import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.JoinBackup;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.host.QuorateNodes;
 import org.quorate.management.join.JoinRecoveryLog;
 import org.quorate.management.join.PendingJoin;
 import org.quorate.management.join.StartupConfigFetcher;
@@ -160,7 +160,7 @@ public final class ClusterLeave {
         dropped.addAll(List.of(
                 JoinToken.DIRECTORY,
                 JoinToken.KEYS,
-                ProvingNodes.DIRECTORY,
+                EtcPve.ROOT.resolve(QuorateNodes.PATH),
                 PendingJoin.FILE,
                 QdeviceCertificateSync.SHARED,
                 EtcPve.ALERT_TARGETS,

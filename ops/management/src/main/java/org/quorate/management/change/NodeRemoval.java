@@ -19,10 +19,10 @@ import org.quorate.management.host.DlmLockspaces;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.host.QuorateNodes;
 import org.quorate.management.host.VoteChange;
 import org.quorate.management.join.PendingJoin;
 import org.quorate.management.keys.ClusterCertificates;
-import org.quorate.management.keys.ProvingNodeList;
 import org.quorate.management.keys.SshKeys;
 import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.spi.CorosyncControl;
@@ -238,7 +238,7 @@ public final class NodeRemoval {
         if (ParameterFormat.NODE.validate("node", name) != null || !files.isDirectory(directory)) {
             return;
         }
-        new ProvingNodeList(managedHost).remove(name);
+        files.deleteIfExists(QuorateNodes.entry(name));
         for (String file : List.of("pve-ssl.key", "pve-ssl.pem", "ssh_known_hosts")) {
             files.deleteIfExists(directory.resolve(file));
         }

@@ -18,8 +18,8 @@ import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.host.QuorateNodes;
 import org.quorate.management.keys.NodeFileGenerator;
-import org.quorate.management.keys.ProvingNodeList;
 import org.quorate.management.keys.SshKeys;
 import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.spi.FileAccess;
@@ -88,9 +88,8 @@ public final class NodeRename {
             files.deleteIfExists(EtcPve.ROOT.resolve(PveStore.lrmStatusPath(old)));
         }
         // Once the certificate is under the new name, the other nodes would send a ticket to whoever presents it.
-        ProvingNodeList proving = new ProvingNodeList(managedHost);
-        proving.addThisNode();
-        proving.remove(old);
+        QuorateNodes.add(managedHost);
+        files.deleteIfExists(QuorateNodes.entry(old));
         operator.print("moving " + EtcPve.NODES.resolve(old) + " to " + EtcPve.NODES.resolve(name));
         etcPve.moveAll(EtcPve.NODES.resolve(old), EtcPve.NODES.resolve(name));
         new HaNodeReferences(managedHost, operator).rename(old, name);

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.quorate.base.IpAddress;
 import org.quorate.base.Subnet;
-import org.quorate.management.OperationException;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.peer.PeerApiClient;
@@ -38,23 +37,10 @@ public record AddressReports(ManagedHost machine) implements HaHost.AddressExami
 
     @Override
     public Owners ownersOf(String node, IpAddress address) throws IOException {
-        JsonNode json;
-        try {
-            json = node.equals(machine.name())
-                    ? probe(address)
-                    : new PeerApiClient(machine)
-                            .ask(
-                                    node,
-                                    PeerApiClient.QUESTION_SECONDS,
-                                    OWNERS_PATH,
-                                    Map.of("address", address.toString()));
-        } catch (IOException e) {
-            if (OperationException.of(e).kind() != OperationException.Kind.UNKNOWN_REQUEST) {
-                throw e;
-            }
-            // A node with an older release still answers the ARP requests of the others.
-            json = ApiJson.object();
-        }
+        JsonNode json = node.equals(machine.name())
+                ? probe(address)
+                : new PeerApiClient(machine)
+                        .ask(node, PeerApiClient.QUESTION_SECONDS, OWNERS_PATH, Map.of("address", address.toString()));
         return new Owners(texts(json, "owners"), texts(json, "probed"), texts(json, "others"));
     }
 

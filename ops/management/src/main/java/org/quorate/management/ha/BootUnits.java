@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.ha.spi.ClusterFileSystem;
 import org.quorate.ha.store.Members;
-import org.quorate.host.ProvingNodes;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.host.QuorateNodes;
 import org.quorate.management.spi.FileAccess;
 
 /**
@@ -37,11 +37,11 @@ public final class BootUnits {
         this.managedHost = managedHost;
     }
 
-    /** Returns whether the node's list shows that it starts neither the unit nor a part. After a downgrade, nothing keeps the list current. */
+    /** Returns whether the node's list shows that it starts neither the unit nor a part. Without Quorate, nothing keeps the list current. */
     static boolean excludes(ClusterFileSystem files, String node, String unit, List<String> parts) {
         // systemctl quotes a name with a backslash, so the list lacks it.
         return !unit.contains("\\")
-                && files.read(ProvingNodes.PATH + '/' + node).isPresent()
+                && files.read(QuorateNodes.PATH + '/' + node).isPresent()
                 && files.read(DIRECTORY + node)
                         .filter(list -> list.lines().noneMatch(line -> line.equals(unit) || parts.contains(line)))
                         .isPresent();
@@ -58,7 +58,7 @@ public final class BootUnits {
         Members members = managedHost.etcPve().members();
         if (!members.isInQuorateCluster()
                 || Collections.frequency(members.presence().values(), true) < 2
-                || !files.exists(ProvingNodes.DIRECTORY.resolve(managedHost.name()))
+                || !files.exists(QuorateNodes.entry(managedHost.name()))
                 || !managedHost.pmxcfs().awaitedNodes().isEmpty()) {
             return;
         }

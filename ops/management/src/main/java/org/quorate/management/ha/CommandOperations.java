@@ -187,9 +187,9 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         HaException.require(
                 status.disarm == null, refusal + "HA is disarmed; run 'ha-manager crm-command arm-ha' first");
         HaException.require(
-                files.requiredLrmStatus(status.masterNode).knowsVersion4(),
+                files.requiredLrmStatus(status.masterNode).isByQuorate(),
                 refusal + "the master on node '" + status.masterNode
-                        + "' is that of Proxmox VE or of an earlier release; set the state to disabled and then to started instead");
+                        + "' is that of Proxmox VE; set the state to disabled and then to started instead");
         return entry;
     }
 

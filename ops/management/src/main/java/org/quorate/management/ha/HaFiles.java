@@ -14,7 +14,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.ha.HaException;
-import org.quorate.ha.ResourceOption;
 import org.quorate.ha.config.ClusterOptions;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.config.Rule;
@@ -154,26 +153,14 @@ final class HaFiles {
         }
     }
 
-    /** Refuses properties that an older manager of Quorate would ignore, and erase with its next write. */
-    void requireKnownProperties(ValidatedParameters parameters) {
-        for (ResourceOption option : ResourceOption.values()) {
-            if (parameters.has(option.key()) && option.featureLevel() > 0) {
-                requireManagers(
-                        "the property '" + option.key() + "'",
-                        lrm -> lrm.guard() == null ? option.isProxmox() : lrm.featureLevel() >= option.featureLevel());
-            }
-        }
-    }
-
-    /** Requires that the manager that last ran on each node knows something, because any of them can become master. */
-    void requireManagers(String what, Predicate<LrmStatus> knows) {
+    /** Requires that the manager that last ran on each node is Quorate's, because any of them can become master. */
+    void requireQuorateManagers(String what) {
         for (String node : members.presence().keySet()) {
             LrmStatus lrm = requiredLrmStatus(node);
             HaException.require(
-                    lrm.equals(LrmStatus.MISSING) || knows.test(lrm),
-                    "the HA manager that last ran on node '" + node + "' is "
-                            + (lrm.guard() == null ? "that of Proxmox VE" : "an older release") + ", and does not know "
-                            + what + "; install this release there and restart quorate-ha");
+                    lrm.equals(LrmStatus.MISSING) || lrm.isByQuorate(),
+                    "the HA manager that last ran on node '" + node + "' is that of Proxmox VE, and does not know "
+                            + what + "; switch that node to Quorate's manager first");
         }
     }
 

@@ -11,7 +11,6 @@ import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.status.GuardReport;
-import org.quorate.ha.status.LrmStatus;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.peer.ApiJson;
@@ -39,11 +38,10 @@ record OptionOperations(HaFiles files, OperatorConsole console) {
             SectionFile file = files.store.read(SectionFormat.OPTIONS);
             Section former = file.get(ClusterOptions.EMPTY.id()).orElse(ClusterOptions.EMPTY);
             Section updated = Sections.updated(former, parameters);
-            // Release 1.0.0 takes the key for damage, whatever its value.
             if (updated.number("guest-order", 0) == 0) {
                 updated = updated.without("guest-order");
             } else if (parameters.has("guest-order")) {
-                files.requireManagers("the option 'guest-order'", LrmStatus::knowsGuestOrder);
+                files.requireQuorateManagers("the option 'guest-order'");
             }
             SectionFile changed = file.with(
                     meansDefaultTime(parameters.text("failover-time")) ? updated.without("failover-time") : updated);

@@ -116,7 +116,6 @@ record ResourceOperations(HaFiles files, HaHost host) {
         verdict.notes().forEach(console::warn);
         Optional.ofNullable(files.store.readResources().bySid().get(sid))
                 .ifPresent(added -> new ResetNotice(files, host).of(added).forEach(console::warn));
-        warnOfExposure(parameters, console);
     }
 
     /** This applies in every state, because a later request can start a resource that was added as ignored. */
@@ -133,14 +132,6 @@ record ResourceOperations(HaFiles files, HaHost host) {
 
     private static String alreadyDefined(String sid) {
         return "resource ID '" + sid + "' already defined";
-    }
-
-    private void warnOfExposure(ValidatedParameters parameters, OperatorConsole console) {
-        if (ResourceSecrets.KEYS.stream()
-                .anyMatch(key ->
-                        ResourceSecrets.isSecret(key, parameters.text(key).strip()))) {
-            files.store.exposureOfSecrets().ifPresent(console::warn);
-        }
     }
 
     /** Examines a unit that comes under HA or gets another containment. That takes too long to hold the lock meanwhile. */
@@ -239,9 +230,6 @@ record ResourceOperations(HaFiles files, HaHost host) {
     }
 
     void set(ValidatedParameters parameters, OperatorConsole console) {
-        if (handleCheckDeletion(parameters)) {
-            return;
-        }
         String sid = files.sid(parameters);
         checkTypeAndGroup(sid, parameters);
         if (parameters.has("group")
@@ -265,30 +253,6 @@ record ResourceOperations(HaFiles files, HaHost host) {
             write(file, find(file, sid), parameters, verdict);
         });
         verdict.notes().forEach(console::warn);
-        warnOfExposure(parameters, console);
-    }
-
-    /**
-     * Carries out a request that does nothing but delete keys of a guest's check, and returns whether it was one. A downgrade depends on
-     * it, so the guest may be in the error state, and Proxmox's tools may have removed it from HA or destroyed it.
-     */
-    private boolean handleCheckDeletion(ValidatedParameters parameters) {
-        String given = parameters.text("sid");
-        String id = given.replaceFirst("^(vm|ct):", "");
-        List<String> deleted = PropertyValues.list(parameters.text("delete"));
-        boolean applies = !deleted.isEmpty()
-                && ResourceOption.CHECK_KEYS.containsAll(deleted)
-                && parameters.matching("(?!(sid|delete)$).*").isEmpty()
-                && (given.equals(id) || files.members.guest(id).orElse(given).equals(given))
-                && files.store
-                        .read(SectionFormat.OPTIONS)
-                        .get(id)
-                        .filter(own -> own.type().equals(GUEST))
-                        .isPresent();
-        if (applies) {
-            files.change(SET_FAILED, () -> files.store.deleteGuestOptions(id, deleted));
-        }
-        return applies;
     }
 
     /** An address that is free in one network may belong to a machine in another. */

@@ -19,7 +19,6 @@ import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.config.StartOrder;
 import org.quorate.ha.placement.RuleChecks;
-import org.quorate.ha.status.LrmStatus;
 import org.quorate.management.OperationException;
 import org.quorate.management.ValidatedParameters;
 
@@ -129,7 +128,7 @@ record RuleOperations(HaFiles files) {
                 throw invalid(updated, "nodes", List.of(RuleChecks.AVOIDS_ALL_NODES));
             }
             // A master that skips the key moves the services onto the nodes that they must avoid.
-            files.requireManagers("negative node rules", LrmStatus::knowsVersion4);
+            files.requireQuorateManagers("negative node rules");
         }
         SectionFile changed = rules.with(updated);
         StartOrder order = files.store.readResources().order();

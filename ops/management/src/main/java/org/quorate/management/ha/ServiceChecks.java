@@ -18,8 +18,6 @@ import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFormat;
-import org.quorate.ha.config.ServiceOptions;
-import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.management.OperationException;
@@ -44,7 +42,7 @@ record ServiceChecks(HaFiles files, HaHost host) {
         if (ServiceIds.type(sid).equals(ServiceIds.OCF_TYPE) && !parameters.has("agent")) {
             throw new HaException("an ocf resource needs --agent PROVIDER:NAME, such as heartbeat:Filesystem");
         }
-        requireCurrentManagers("resources of the type " + ServiceIds.type(sid));
+        files.requireQuorateManagers("resources of the type " + ServiceIds.type(sid));
         // On a named interface, a floating address may well be the only one of its subnet.
         if (ServiceIds.isAddress(sid) && !parameters.has("interface")) {
             files.members.presence().forEach((node, isPresent) -> {
@@ -76,12 +74,8 @@ record ServiceChecks(HaFiles files, HaHost host) {
             }
         }
         if (!given.isEmpty()) {
-            requireCurrentManagers("the property '" + given.getFirst() + "'");
+            files.requireQuorateManagers("the property '" + given.getFirst() + "'");
         }
-        if (!ServiceIds.isHostService(sid) && !given.stream().allMatch(ServiceOptions.ON_ISOLATION::equals)) {
-            files.requireManagers("the checks of guests", LrmStatus::knowsGuestChecks);
-        }
-        files.requireKnownProperties(parameters);
         new PauseStorageCheck(files, host).check(sid, parameters);
     }
 
@@ -108,12 +102,6 @@ record ServiceChecks(HaFiles files, HaHost host) {
             throw new HaException("cannot change '" + key.get() + "' while '" + sid + "' may run; run 'ha-manager set "
                     + sid + " --state stopped' and wait until it has stopped");
         }
-    }
-
-    /** A manager drops what it does not know when it writes the file of the resources. */
-    private void requireCurrentManagers(String what) {
-        files.requireManagers(
-                what, lrm -> lrm.guard() != null && !lrm.guard().boot().isEmpty());
     }
 
     /** The guard takes a floating address away from an isolated node, which must not cut the node's own links. */

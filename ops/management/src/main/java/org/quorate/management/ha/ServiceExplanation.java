@@ -257,7 +257,7 @@ final class ServiceExplanation {
                                 + ". " + request("disabled")
                                 + " to clear the error, and then set the state to started."
                                 + (snapshot.lrm(String.valueOf(snapshot.status().masterNode))
-                                                .knowsVersion4()
+                                                .isByQuorate()
                                         ? " 'ha-manager cleanup " + sid + "' does both."
                                         : ""));
     }

@@ -57,7 +57,7 @@ record ShutdownOperation(HaHost host, OperatorConsole console, int timeout, int 
         });
     }
 
-    /** Quorate's managers also read the order from a file, which reaches release 1.0.0 and a node whose API is down. */
+    /** Quorate's managers also read the order from a file, which reaches a node whose API is down. */
     private SortedMap<String, String> writeOrder(HaFiles files) {
         SortedMap<String, String> boots = new TreeMap<>();
         if (!files.members.isQuorate()) {
@@ -77,7 +77,7 @@ record ShutdownOperation(HaHost host, OperatorConsole console, int timeout, int 
         return boots;
     }
 
-    /** A manager of release 1.0.0 waits for each node that the file lists, so it lists none whose manager would never answer. */
+    /** A manager waits for each node that the file lists, so it lists none whose manager would never answer. */
     private Optional<String> bootOfRunningManager(HaFiles files, String node) {
         LrmStatus lrm = files.requiredLrmStatus(node);
         return Optional.ofNullable(lrm.guard())

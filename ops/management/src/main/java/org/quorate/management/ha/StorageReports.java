@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import org.quorate.host.ResetForecast;
 import org.quorate.host.StandardPaths;
-import org.quorate.management.OperationException;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.peer.PeerApiClient;
@@ -24,18 +23,9 @@ public record StorageReports(ManagedHost machine) implements HaHost.StorageExami
 
     @Override
     public List<String> resetConditions(String node, boolean mayMount) throws IOException {
-        JsonNode json;
-        try {
-            json = node.equals(machine.name())
-                    ? answer()
-                    : new PeerApiClient(machine).ask(node, PeerApiClient.QUESTION_SECONDS, PATH, Map.of());
-        } catch (IOException e) {
-            if (OperationException.of(e).kind() != OperationException.Kind.UNKNOWN_REQUEST) {
-                throw e;
-            }
-            // The guard of an older release has other rules.
-            return List.of();
-        }
+        JsonNode json = node.equals(machine.name())
+                ? answer()
+                : new PeerApiClient(machine).ask(node, PeerApiClient.QUESTION_SECONDS, PATH, Map.of());
         return json.path(mayMount ? FOR_HOST_SERVICES : FOR_GUESTS)
                 .valueStream()
                 .limit(MAX_CONDITIONS)

@@ -93,19 +93,13 @@ record UnitChecks(HaFiles files, HaHost host) {
                 notes.add("WARNING: It keeps data in " + String.join(", ", report.localData()) + ", on a local disk of "
                         + node + ", and would start without that data on another node. " + DataDirectories.ADVICE);
             }
-            if (!report.containsFully()
-                    && (!report.dependents().isEmpty() || resource.options().onIsolation() == OnIsolation.FREEZE)) {
-                notes.add("Until " + node
-                        + " is upgraded, the units that depend on it can keep running there when the node is cut"
-                        + " off, and with freeze its stop commands can run while a new instance is live.");
-            }
         });
         return new Verdict(confinement.level().delegates(), disabledOn, notes);
     }
 
     /**
      * Refuses an instance that root has set up on no node. Its name is an argument of what root runs, such as the URL of a pod. A node that
-     * does not answer, or has an older release, vouches for nothing.
+     * does not answer vouches for nothing.
      */
     void requireSetUpByRoot(String sid) {
         String unit = ServiceIds.name(sid);
@@ -125,9 +119,8 @@ record UnitChecks(HaFiles files, HaHost host) {
                         .append(e.getMessage());
             }
         }
-        throw HaFiles.onlyRootCan(
-                "add '" + sid + "', because no online node with this release reports that this instance is enabled,"
-                        + " runs, or has a unit file or a drop-in of its own" + unasked);
+        throw HaFiles.onlyRootCan("add '" + sid + "', because no online node reports that this instance is enabled,"
+                + " runs, or has a unit file or a drop-in of its own" + unasked);
     }
 
     private static Optional<String> listUnits(

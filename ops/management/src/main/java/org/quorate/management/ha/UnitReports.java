@@ -68,7 +68,8 @@ public record UnitReports(ManagedHost machine) {
                 .put("installed", report.installed())
                 .put("starts-at-boot", report.startsAtBoot())
                 .put("set-up", report.isSetUp())
-                .put("contains-fully", report.containsFully())
+                // Without this, release 1.1.1 warns that the node needs an upgrade.
+                .put("contains-fully", true)
                 .put("confinement", report.confinement().level().name().toLowerCase(Locale.ROOT))
                 .put("reason", report.confinement().reason());
         report.parts().forEach(json.putArray("parts")::add);
@@ -96,7 +97,6 @@ public record UnitReports(ManagedHost machine) {
                 json.path("parts").valueStream().map(JsonNode::asText).toList(),
                 ApiJson.texts(json.path("shared-parts")),
                 json.path("dependents").valueStream().map(JsonNode::asText).toList(),
-                json.path("contains-fully").asBoolean(),
                 json.path("hazards").valueStream().map(JsonNode::asText).toList(),
                 json.path("local-data").valueStream().map(JsonNode::asText).toList()));
     }

@@ -107,14 +107,12 @@ public final class JoinClient {
         operator.print("Establishing API connection with host '" + host + "'");
         PeerApi peer;
         try {
-            if (joinToken != null && joinToken.isProvable()) {
+            if (joinToken != null) {
                 peer = ProvenPeerApi.asInvited(
                         managedHost.https(), host, joinToken.fingerprint(), joinToken.proofKey());
                 JsonNode _ = peer.call("GET", API_VERSION, Map.of());
             } else {
-                peer = managedHost
-                        .https()
-                        .login(host, joinToken == null ? fingerprint(host) : joinToken.fingerprint(), user, password);
+                peer = managedHost.https().login(host, fingerprint(host), user, password);
             }
         } catch (OperationException exception) {
             throw exception.kind() != OperationException.Kind.NOT_LOGGED_IN
@@ -187,7 +185,8 @@ public final class JoinClient {
     private Map<String, String> staged(Map<String, String> request) throws IOException {
         Map<String, String> staged = new TreeMap<>(request);
         staged.put("node", managedHost.name());
-        staged.put("attempt", JoinServer.PROVING_ATTEMPT + Secrets.randomToken(managedHost.random()));
+        // Without the prefix, a member of release 1.1.1 would take this node off the list of QuorateNodes.
+        staged.put("attempt", "proving-" + Secrets.randomToken(managedHost.random()));
         staged.put("replace", replaces ? "1" : "0");
         staged.put(
                 "guests",

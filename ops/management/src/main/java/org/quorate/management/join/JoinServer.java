@@ -24,11 +24,11 @@ import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.host.QuorateNodes;
 import org.quorate.management.host.StaleFiles;
 import org.quorate.management.host.VoteChange;
 import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.keys.JoinToken;
-import org.quorate.management.keys.ProvingNodeList;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.StagedAuthkey;
 import org.quorate.management.peer.ApiJson;
@@ -45,9 +45,6 @@ public final class JoinServer {
             .flag("replace")
             .optional("guests", ParameterFormat.explained("Comma-separated ids.", ParameterFormat.TEXT))
             .required("attempt", ParameterFormat.NODE);
-
-    /** The prefix of the attempts of a node that can prove itself. A member of release 1.0 would refuse another parameter for that. */
-    static final String PROVING_ATTEMPT = "proving-";
 
     private final ManagedHost managedHost;
     private final EtcPve etcPve;
@@ -74,7 +71,7 @@ public final class JoinServer {
                 operator.print("forcing overwrite of configured node '" + node.name() + "'");
             }
             etcPve.makeNodeDirectories(node.name());
-            new ProvingNodeList(managedHost).remove(node.name());
+            managedHost.files().deleteIfExists(QuorateNodes.entry(node.name()));
             managedHost.logToCluster("adding node " + node.name() + " to cluster", operator);
             return joinResponse(change.publish(conf -> {
                 conf.put(node);
@@ -253,9 +250,6 @@ public final class JoinServer {
             RollingFile.requireNone(managedHost);
             NodelistEntry node = entry(parameters);
             JoinToken.claim(managedHost, user, node.name());
-            if (!parameters.text("attempt").startsWith(PROVING_ATTEMPT)) {
-                new ProvingNodeList(managedHost).remove(node.name());
-            }
             if (parameters.isOn("replace")) {
                 managedHost.logToCluster("replacing node " + node.name(), operator);
                 return joinResponse(etcPve.conf());

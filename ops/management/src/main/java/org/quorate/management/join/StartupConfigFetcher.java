@@ -28,7 +28,6 @@ import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.AuthkeyRotationPhase;
 import org.quorate.management.keys.ClusterCertificates;
-import org.quorate.management.keys.ProvingNodeList;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.StagedAuthkey;
 import org.quorate.management.peer.ApiJson;
@@ -73,7 +72,7 @@ public final class StartupConfigFetcher {
 
     /**
      * Returns the corosync.conf that this node runs with. The proof covers this node's certificate, so a man in the middle cannot relay
-     * it. Without quorum the answer has another kind of proof, which older releases do not accept.
+     * it. Without quorum the answer has another kind of proof.
      */
     public JsonNode answer(ValidatedParameters parameters) throws IOException {
         byte[] key = provenKey(parameters);
@@ -172,8 +171,7 @@ public final class StartupConfigFetcher {
                         Stream.concat(
                                         node.addresses().values().stream(),
                                         asksNames ? Stream.of(node.name()) : Stream.empty())
-                                .toList(),
-                        !new ProvingNodeList(managedHost).copyLists(node.name()));
+                                .toList());
                 questions.add(() -> {
                     try {
                         return ask(peer, key, own.totem("cluster_name", ""), withoutQuorum);
@@ -243,7 +241,7 @@ public final class StartupConfigFetcher {
                 .connect(peer, new PeerClient.Key(PeerProof.Kind.AUTHKEY, () -> key), PATIENCE_SECONDS);
     }
 
-    /** The question and the answer have proofs of their own, because a node of an earlier release knows no others. */
+    /** The question and the answer have proofs of their own, which release 1.1.1 requires. */
     private static JsonNode request(PeerClient.Peer peer, HttpsConnector.Connection connection, byte[] key, String word)
             throws IOException {
         try (connection) {

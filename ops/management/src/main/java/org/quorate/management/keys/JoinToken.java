@@ -31,16 +31,13 @@ import org.quorate.management.host.ManagedHost;
 public record JoinToken(String host, String fingerprint, String secret) {
     public static final Path DIRECTORY = EtcPve.PRIVATE.resolve("invitations");
 
-    /** Has the {@link #proofKey} of each token, in a file of the same name. Release 1.0 would delete such files from {@link #DIRECTORY}. */
+    /** Has the {@link #proofKey} of each token, in a file of the same name. */
     public static final Path KEYS = EtcPve.PRIVATE.resolve("invitation-keys");
 
     private static final String REALM = "@invitation";
     private static final String PREFIX = "quorate1.";
 
-    /**
-     * The last digits of the secret of a node that can prove the token. The token says so, because an impostor would claim to be of an earlier
-     * release. It keeps its format, so that an earlier release can still use it. The other 104 bits are random.
-     */
+    /** The last digits of each secret. Without them, release 1.1.1 would send the token as a password. The other 104 bits are random. */
     private static final String PROVABLE = "000001";
 
     /** Issues a token for joining through this node. */
@@ -75,11 +72,6 @@ public record JoinToken(String host, String fingerprint, String secret) {
         return joinToken;
     }
 
-    /** Returns whether the issuer must prove that it knows the token, before it is sent anything. */
-    public boolean isProvable() {
-        return secret.endsWith(PROVABLE);
-    }
-
     /** Returns the key that both ends prove. The user name would not do, because it appears in logs. */
     public String proofKey() {
         return Hmac.proof(secret.getBytes(UTF_8), "join token", "");
@@ -111,7 +103,7 @@ public record JoinToken(String host, String fingerprint, String secret) {
                 HexFormat.of().formatHex(bytes, 32, 48));
     }
 
-    /** Returns the user name under which the holder of the secret logs in. */
+    /** Returns the user name of the holder of the secret. */
     public static String userOf(String secret) {
         return Secrets.sha256(secret.getBytes(UTF_8)) + REALM;
     }

@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.PublicKey;
+import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
 import java.time.Duration;
@@ -18,17 +19,18 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.host.Hmac;
 import org.quorate.management.OperationException;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.spi.FileAccess;
+import org.quorate.management.x509.KeyPairSource;
 import org.quorate.management.x509.PrivateKeys;
 
 /**
  * Issues and verifies login tickets, which every node of the cluster accepts for two hours, and the CSRF tokens that write requests need
- * (spec 70 §5). There are two kinds. A portable ticket has an RSA signature, and is the kind that pveproxy issues and accepts. An internal
- * ticket has an HMAC; it is the only kind that earlier releases accept, so nodes use it among themselves.
+ * (spec 70 §5). A ticket has an RSA signature, as those of pveproxy do.
  */
 public final class LoginTickets {
     public static final String ROOT = "root@pam";
@@ -39,7 +41,6 @@ public final class LoginTickets {
 
     private static final Pattern FORM = Pattern.compile(
             "(?<claim>PVE:(?<user>[^:]+):(?<time>[0-9A-F]{8,12}))::(?<signature>[A-Za-z0-9+/=]{64,1400})");
-    private static final Pattern HMAC = Pattern.compile("[0-9a-f]{64}");
     private static final Pattern PORTABLE_CSRF = Pattern.compile("([0-9A-F]{8,12}):.+");
 
     /** The first is the default of the Perl library that pveproxy signs with. The second is accepted in case that default changes. */
@@ -57,7 +58,7 @@ public final class LoginTickets {
      * @param csrf the secret of Proxmox's CSRF tokens
      */
     public record Keys(String signing, String previous, Instant rotated, String csrf) {
-        /** Returns keys that serve only for internal tickets, unless the secret is an RSA key. */
+        /** Returns keys with no more than a ticket key. */
         public static Keys of(String signing) {
             return new Keys(signing, "", Instant.EPOCH, "");
         }
@@ -79,8 +80,7 @@ public final class LoginTickets {
     private final Keys keys;
     private final byte[] secret;
     private final InstantSource clock;
-    private boolean isParsed;
-    private Optional<KeyPair> pair = Optional.empty();
+    private @Nullable KeyPair pair;
 
     public LoginTickets(Keys keys, InstantSource clock) {
         this.keys = keys;
@@ -97,25 +97,16 @@ public final class LoginTickets {
         return keys;
     }
 
-    /** Issues an internal ticket. */
-    public String issue(String user) throws OperationException {
-        return internal(claim(user, clock.instant()));
-    }
-
     /**
-     * Issues a portable ticket, or an internal one if this node has no RSA key.
+     * Issues a ticket.
      *
      * @param time now, or less than five minutes ahead
      */
-    public String issuePortable(String user, Instant time) throws OperationException {
-        String claim = claim(user, time);
-        KeyPair key = rsa().orElse(null);
-        if (key == null) {
-            return internal(claim);
-        }
+    public String issue(String user, Instant time) throws OperationException {
+        String claim = "PVE:%s:%08X".formatted(user, time.getEpochSecond());
         try {
             Signature signature = Signature.getInstance(SIGNATURES.getFirst());
-            signature.initSign(key.getPrivate());
+            signature.initSign(rsa().getPrivate());
             signature.update(claim.getBytes(UTF_8));
             return claim + "::" + Base64.getEncoder().encodeToString(signature.sign());
         } catch (GeneralSecurityException e) {
@@ -124,40 +115,30 @@ public final class LoginTickets {
         }
     }
 
-    private static String claim(String user, Instant time) {
-        return "PVE:%s:%08X".formatted(user, time.getEpochSecond());
-    }
-
-    private String internal(String claim) throws OperationException {
-        return claim + "::" + Secrets.proof(secret, "ticket", claim);
-    }
-
-    /** The key is parsed on demand, because internal tickets do not need that. */
-    private synchronized Optional<KeyPair> rsa() {
-        if (!isParsed) {
+    /** Root must be able to log in on a broken node. So without a usable ticket key, this instance signs with a key of its own. */
+    private synchronized KeyPair rsa() {
+        if (pair == null) {
             pair = PrivateKeys.readPair(secret)
-                    .filter(key -> key.getPublic().getAlgorithm().equals("RSA"));
-            isParsed = true;
+                    .filter(key -> key.getPublic().getAlgorithm().equals("RSA"))
+                    .orElseGet(() -> KeyPairSource.of(new SecureRandom()).generate(KeyPairSource.Type.RSA_2048));
         }
         return pair;
     }
 
     /** Returns the user of a ticket, if the ticket is genuine and has not expired. */
-    public Optional<String> user(String ticket) throws OperationException {
+    public Optional<String> user(String ticket) {
         return verify(ticket).map(Login::user);
     }
 
     /** Returns what a ticket says, if it is genuine and has not expired. */
-    public Optional<Login> verify(String ticket) throws OperationException {
+    public Optional<Login> verify(String ticket) {
         Matcher parts = FORM.matcher(ticket);
         if (!parts.matches()) {
             return Optional.empty();
         }
         Instant issued = Instant.ofEpochSecond(Long.parseLong(parts.group("time"), 16));
-        boolean isGenuine = HMAC.matcher(parts.group("signature")).matches()
-                ? Hmac.areEqual(ticket, internal(parts.group("claim")))
-                : publicKeys(issued).stream()
-                        .anyMatch(key -> isSigned(parts.group("claim"), parts.group("signature"), key));
+        boolean isGenuine = publicKeys(issued).stream()
+                .anyMatch(key -> isSigned(parts.group("claim"), parts.group("signature"), key));
         return isGenuine && isCurrent(issued) ? Optional.of(new Login(parts.group("user"), issued)) : Optional.empty();
     }
 
@@ -170,8 +151,7 @@ public final class LoginTickets {
     private List<PublicKey> publicKeys(Instant issued) {
         Optional<PublicKey> previous =
                 issued.isAfter(keys.rotated.plus(SKEW)) ? Optional.empty() : publicKey(keys.previous);
-        return Stream.concat(rsa().map(KeyPair::getPublic).stream(), previous.stream())
-                .toList();
+        return Stream.concat(Stream.of(rsa().getPublic()), previous.stream()).toList();
     }
 
     private static Optional<PublicKey> publicKey(String pem) {
@@ -206,7 +186,7 @@ public final class LoginTickets {
      */
     public String csrfToken(String ticket) throws OperationException {
         Matcher parts = FORM.matcher(ticket);
-        return parts.matches() && !HMAC.matcher(parts.group("signature")).matches() && !keys.csrf.isEmpty()
+        return parts.matches() && !keys.csrf.isEmpty()
                 ? portableCsrfToken(parts.group("time"), parts.group("user"))
                 : Secrets.proof(secret, "csrf", ticket);
     }

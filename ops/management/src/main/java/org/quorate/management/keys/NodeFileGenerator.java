@@ -9,6 +9,7 @@ import org.quorate.management.host.Durability;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.host.QuorateNodes;
 import org.quorate.management.spi.FileAccess;
 
 /**
@@ -44,7 +45,7 @@ public final class NodeFileGenerator {
             operator.print("generate new node certificate");
         }
         new ClusterCertificates(managedHost).update(newCertificate, operator);
-        new ProvingNodeList(managedHost).addThisNode();
+        QuorateNodes.add(managedHost);
         operator.print("merge authorized SSH keys");
         new SshKeys(managedHost).share(keys, durability, operator);
         new SshKeys(managedHost).publishHostKey();

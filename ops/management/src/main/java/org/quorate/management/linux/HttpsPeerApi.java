@@ -16,7 +16,7 @@ import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.PeerApi;
 
 /**
- * A client for port 8006 of a node that cannot prove a secret: one of an earlier release or of Proxmox VE, or one with which a joining node
+ * A client for port 8006 of a node that cannot prove a secret: one of Proxmox VE, or one with which a joining node
  * shares none yet. The node is identified only by the fingerprint of its certificate, and nothing is sent before that has been verified.
  */
 final class HttpsPeerApi implements PeerApi {

@@ -57,7 +57,6 @@ public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
     }
 
     private boolean requestSync() throws IOException {
-        // Another pmxcfs of an earlier release has no known mount. It syncs by itself within a second.
         if (ask("sync").isEmpty() && equals(OF_THE_MACHINE)) {
             syncWithoutSocket();
         }
@@ -73,8 +72,6 @@ public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
     }
 
     private static void syncWithoutSocket() throws IOException {
-        // An earlier release syncs all changes at the fsync of any file. This one exists whenever pmxcfs is mounted.
-        DurableFile.sync(StandardPaths.ETC_PVE.resolve(".version"));
         // Proxmox's pmxcfs ignores fsync, and has its latest changes in SQLite's log.
         Path log = StandardPaths.PMXCFS_STATE.resolve("config.db-wal");
         if (Files.exists(log)) {
@@ -108,7 +105,7 @@ public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
         try {
             return versionIn(Pve2Client.LOCAL.status(node, "kv/version-info"));
         } catch (PosixException noAnswer) {
-            // The version only produces a hint, and must not keep a node from joining.
+            // That must not keep a node from joining. Without a version, a node gets no ticket.
             return "";
         }
     }

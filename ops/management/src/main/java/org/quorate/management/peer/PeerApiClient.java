@@ -9,15 +9,12 @@ import java.util.Set;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.host.QuorateNodes;
 import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.keys.LoginTickets;
-import org.quorate.management.keys.ProvingNodeList;
 import org.quorate.management.spi.PeerApi;
 
-/**
- * Calls the API of another member as root. A node on the {@link ProvingNodeList} must prove the ticket key first. Only the others get a
- * ticket, for which their certificate is all the proof that they can give.
- */
+/** Calls the API of another member as root. The member must prove the ticket key first. */
 public final class PeerApiClient {
     public static final int QUESTION_SECONDS = 10;
 
@@ -31,7 +28,7 @@ public final class PeerApiClient {
     public JsonNode call(
             NodelistEntry node, int patienceSeconds, String method, String path, Map<String, String> parameters)
             throws IOException {
-        return send(node, patienceSeconds, false, peer -> peer.call(method, path, parameters));
+        return proven(node.name(), addresses(node), patienceSeconds).call(method, path, parameters);
     }
 
     /** Sends a GET to the node that has this name in corosync.conf. */
@@ -48,9 +45,32 @@ public final class PeerApiClient {
                 .orElseThrow(() -> new OperationException("it is not in corosync.conf"));
     }
 
-    /** Sends a GET that the pveproxy of a node without Quorate answers too. */
+    /**
+     * Sends a GET that the pveproxy of a node without Quorate answers too. Only such a node gets a ticket, and only what root has written
+     * decides that, because an impostor would claim to be pveproxy.
+     */
     public JsonNode read(NodelistEntry node, String path, Map<String, String> parameters) throws IOException {
-        return send(node, QUESTION_SECONDS, true, peer -> peer.call("GET", path, parameters));
+        if (managedHost.files().exists(QuorateNodes.entry(node.name()))
+                || managedHost.pmxcfs().proxmoxVersion(node.name()).isEmpty()) {
+            return call(node, QUESTION_SECONDS, "GET", path, parameters);
+        }
+        String ticket = LoginTickets.ofCluster(managedHost)
+                .issue(LoginTickets.ROOT, managedHost.time().instant());
+        String fingerprint = new ClusterCertificates(managedHost).fingerprint(node.name());
+        IOException silence = new IOException(node.name() + " has no address");
+        for (String address : addresses(node)) {
+            try {
+                return managedHost
+                        .https()
+                        .withTicket(address, fingerprint, ticket, "", QUESTION_SECONDS)
+                        .call("GET", path, parameters);
+            } catch (OperationException answered) {
+                throw answered;
+            } catch (IOException e) {
+                silence = e;
+            }
+        }
+        throw silence;
     }
 
     /** Sends a GET to this machine's own service, which need not belong to a cluster. */
@@ -72,11 +92,6 @@ public final class PeerApiClient {
                 patienceSeconds);
     }
 
-    @FunctionalInterface
-    private interface Request {
-        JsonNode sendTo(PeerApi peer) throws IOException;
-    }
-
     /** On Proxmox VE the address of the node's name comes first, because pve-firewall admits only that network to the API. */
     private Set<String> addresses(NodelistEntry node) throws IOException {
         Set<String> addresses = new LinkedHashSet<>();
@@ -85,36 +100,5 @@ public final class PeerApiClient {
         }
         addresses.addAll(node.addresses().values());
         return addresses;
-    }
-
-    /** @param isPortable whether a node that is not listed gets a ticket that pveproxy accepts too */
-    private JsonNode send(NodelistEntry node, int patienceSeconds, boolean isPortable, Request request)
-            throws IOException {
-        if (new ProvingNodeList(managedHost).lists(node.name())) {
-            return request.sendTo(proven(node.name(), addresses(node), patienceSeconds));
-        }
-        LoginTickets tickets = LoginTickets.ofCluster(managedHost);
-        String ticket = isPortable
-                ? tickets.issuePortable(LoginTickets.ROOT, managedHost.time().instant())
-                : tickets.issue(LoginTickets.ROOT);
-        String csrfToken = isPortable ? "" : tickets.csrfToken(ticket);
-        IOException silence = new IOException(node.name() + " has no address");
-        for (String address : addresses(node)) {
-            try {
-                return request.sendTo(managedHost
-                        .https()
-                        .withTicket(
-                                address,
-                                new ClusterCertificates(managedHost).fingerprint(node.name()),
-                                ticket,
-                                csrfToken,
-                                patienceSeconds));
-            } catch (OperationException answered) {
-                throw answered;
-            } catch (IOException e) {
-                silence = e;
-            }
-        }
-        throw silence;
     }
 }

@@ -52,7 +52,7 @@ public final class ProvenPeerApi implements PeerApi {
             int timeoutSeconds) {
         return new ProvenPeerApi(
                 https,
-                new PeerClient.Peer(node, addresses, false),
+                new PeerClient.Peer(node, addresses),
                 fingerprint,
                 PeerProof.Kind.TICKET_KEY,
                 ticketKey,
@@ -63,7 +63,7 @@ public final class ProvenPeerApi implements PeerApi {
     public static PeerApi asInvited(HttpsConnector https, String host, String fingerprint, String key) {
         return new ProvenPeerApi(
                 https,
-                new PeerClient.Peer("", List.of(host), false),
+                new PeerClient.Peer("", List.of(host)),
                 fingerprint,
                 PeerProof.Kind.JOIN_TOKEN,
                 key,

@@ -25,23 +25,19 @@ import org.quorate.management.spi.FileAccess;
 /**
  * What only a node itself knows about its part in a rolling operation.
  *
- * @param format the version of the state file that it understands, or 0 for a release without rolling operations
  * @param busy whether it runs a job or a cluster change, is about to launch a job, or is shutting down
  * @param corosyncUsers the programs that would have the node fenced, or stop their resources, if corosync stopped
  * @param guests the service ids of the running guests
  * @param replicas the kinds of replicated storage whose data the node holds
- * @param knowsGuests whether its release deals with guests and storage, which 1.0.0 does not; the components below need that
  * @param asksCeph whether it can ask Ceph about its daemons
  * @param tasks the running tasks of Proxmox VE, such as {@code vzdump 100}
  * @param dependents the units that systemd stops or restarts together with the cluster daemons
  */
 public record NodeActivity(
-        int format,
         boolean busy,
         List<String> corosyncUsers,
         List<String> guests,
         List<String> replicas,
-        boolean knowsGuests,
         boolean asksCeph,
         List<String> tasks,
         List<String> dependents) {
@@ -64,6 +60,7 @@ public record NodeActivity(
         new ReplicatedStorage(host).kinds().forEach(json.putArray("replicas")::add);
         new NodeTasks(host.files()).running().forEach(json.putArray("tasks")::add);
         dependentUnits(host).forEach(json.putArray("dependents")::add);
+        // Release 1.1.1 requires format and knows_guests.
         return json.put("knows_guests", true).put("asks_ceph", new CephNode(host).canAsk());
     }
 
@@ -78,19 +75,14 @@ public record NodeActivity(
                     ? answer(host)
                     : new PeerApiClient(host).call(node, PeerApiClient.QUESTION_SECONDS, "GET", PATH, Map.of());
         } catch (IOException e) {
-            if (OperationException.of(e).kind() != OperationException.Kind.UNKNOWN_REQUEST) {
-                throw new OperationException("quorate-api on node '" + node.name() + "' cannot be queried: "
-                        + OperationException.of(e).text());
-            }
-            json = ApiJson.object().put("busy", false);
+            throw new OperationException("quorate-api on node '" + node.name() + "' cannot be queried: "
+                    + OperationException.of(e).text());
         }
         return new NodeActivity(
-                json.path("format").asInt(),
                 json.path("busy").asBoolean(true),
                 texts(json, "corosync_users"),
                 texts(json, "guests"),
                 texts(json, "replicas"),
-                json.path("knows_guests").asBoolean(),
                 json.path("asks_ceph").asBoolean(),
                 texts(json, "tasks"),
                 texts(json, "dependents"));

@@ -25,7 +25,6 @@ import org.quorate.management.keys.AuthkeyRotationPhase;
 import org.quorate.management.peer.PeerApiClient;
 import org.quorate.management.rolling.state.RollingDetails;
 import org.quorate.management.rolling.state.RollingPlan;
-import org.quorate.management.rolling.state.RollingState;
 import org.quorate.management.rolling.state.RollingStep;
 import org.quorate.management.spi.ClusterInspector;
 import org.quorate.management.spi.CorosyncControl;
@@ -167,9 +166,7 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
 
     /** Only the node itself is certain to have the program and the key for its storage. */
     private void requireSpareReplicas(String node, NodeActivity activity, boolean isUntouched) throws IOException {
-        if (plan.onlyRestarts()
-                || !activity.knowsGuests()
-                || (!activity.asksCeph() && activity.replicas().isEmpty())) {
+        if (plan.onlyRestarts() || (!activity.asksCeph() && activity.replicas().isEmpty())) {
             return;
         }
         JsonNode answer = node.equals(host.name())
@@ -261,10 +258,7 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
             throws IOException {
         Map<String, NodeActivity> activities = new HashMap<>();
         List<String> obstacles = new ArrayList<>();
-        List<NodelistEntry> expected = new OffMarks(host).expectedNodes();
-        boolean skipsNodes =
-                expected.size() < host.etcPve().requireCluster().nodes().size();
-        for (NodelistEntry node : expected) {
+        for (NodelistEntry node : new OffMarks(host).expectedNodes()) {
             NodeActivity activity = NodeActivity.of(host, node);
             String subject = "node '" + node.name() + "' ";
             if (activity.busy()) {
@@ -276,21 +270,8 @@ record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan p
             activities.put(node.name(), activity);
             replicasWithoutHook(activity)
                     .forEach(kind -> obstacles.add(subject + "holds data of " + kind
-                            + (activity.knowsGuests()
-                                    ? "; pass a --check hook that succeeds only while it is in sync"
-                                    : "; pass an --after hook that waits until it is in sync again")));
-            if (!activity.knowsGuests() && !details.check().isEmpty()) {
-                obstacles.add(
-                        subject + "runs a release without --check; upgrade it first, or use --before and --after");
-            }
-            if (!activity.knowsGuests() && skipsNodes) {
-                obstacles.add(subject
-                        + "runs a release that cannot skip a node that is off; upgrade it by hand, or start that node");
-            }
-            if (activity.format() < RollingState.FORMAT) {
-                obstacles.add(subject
-                        + "runs a release without 'quorate rolling'; upgrade it by hand, or leave it out of --nodes");
-            } else if (checksWorkloads) {
+                            + "; pass a --check hook that succeeds only while it is in sync"));
+            if (checksWorkloads) {
                 workloadsInTheWay(activity).forEach(obstacle -> obstacles.add(subject + obstacle));
             }
         }

@@ -11,7 +11,6 @@ import org.quorate.management.OperatorConsole;
 import org.quorate.management.host.ClusterWideLock;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
-import org.quorate.management.rolling.state.RollingDetails.Turn;
 import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.rolling.state.RollingState;
 import org.quorate.management.rolling.state.RollingState.Status;
@@ -190,11 +189,6 @@ public final class RollingRunner {
     }
 
     private RollingState check(RollingState state, RollingChecks checks) throws IOException {
-        if (!state.details().turn().equals(Turn.EMPTY)) {
-            // A downgrade has left the end of the previous turn to 1.0.0.
-            return (new CephNode(host).canAsk() ? new TurnRecovery(host, state).withoutNoout() : state)
-                    .with(Turn.EMPTY);
-        }
         // A node that is away explains more than the failure to query it.
         checks.requireSpareVotes(List.of(state.node()));
         Optional<RollingState> held = checks.effects().heldBack(state, watch);

@@ -25,7 +25,6 @@ record TurnEffects(ManagedHost host, RollingPlan plan, RollingDetails details) {
     boolean movesServices(String node, NodeActivity activity, HaDrain ha) {
         return !plan.onlyRestarts()
                 || details.drains()
-                || !activity.knowsGuests()
                 // The hooks are promised a node without services.
                 || !(plan.before() + plan.after()).isEmpty()
                 || ha.activeOn(node).stream()
@@ -136,9 +135,6 @@ record TurnEffects(ManagedHost host, RollingPlan plan, RollingDetails details) {
                     && activity.asksCeph()
                     && activity.replicas().contains(ReplicatedStorage.CEPH)) {
                 remarks.add(node + " sets noout on its OSDs, and its turn ends when Ceph has recovered.");
-            }
-            if (!activity.knowsGuests() && !activity.guests().isEmpty()) {
-                remarks.add(node + " runs a release that waits neither for backups nor for guests outside HA.");
             }
         }
         if (keepsServices) {

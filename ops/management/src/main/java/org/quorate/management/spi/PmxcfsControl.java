@@ -54,9 +54,7 @@ public interface PmxcfsControl {
     }
 
     /** Returns the version of pve-manager that a node announces in {@code version-info}, or an empty string (spec 70 §3.5). */
-    default String proxmoxVersion(String node) {
-        return "";
-    }
+    String proxmoxVersion(String node);
 
     /** Returns the nodes for whose files all writes wait. The list is empty if they do not wait for that reason. */
     List<AwaitedNode> awaitedNodes() throws IOException;

@@ -3,12 +3,11 @@ package org.quorate.management.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Clock;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,29 +17,34 @@ import org.quorate.management.OperationException;
 import org.quorate.management.conf.NodelistEntry;
 
 class CredentialsTest {
-    private static LoginTickets tickets(String key, long minutes) {
-        return new LoginTickets(
-                LoginTickets.Keys.of(key),
-                Clock.fixed(Instant.ofEpochSecond(1_800_000_000 + 60 * minutes), ZoneOffset.UTC));
+    private static final Instant ISSUED = Instant.ofEpochSecond(1_800_000_000);
+
+    private Instant now = ISSUED;
+
+    /** Its key is no RSA key, as on a node whose file is damaged. */
+    private final LoginTickets tickets = new LoginTickets(LoginTickets.Keys.of("key"), () -> now);
+
+    private Optional<String> userAfter(long minutes, String ticket) {
+        now = ISSUED.plusSeconds(60 * minutes);
+        return tickets.user(ticket);
     }
 
     @Test
-    void aTicketLastsTwoHoursWithOneKey() throws OperationException {
-        String ticket = tickets("key", 0).issue(LoginTickets.ROOT);
-        assertThat(tickets("key", 119).user(ticket)).contains(LoginTickets.ROOT);
-        assertThat(tickets("key", -4).user(ticket)).contains(LoginTickets.ROOT);
-        assertThat(tickets("key", 120).user(ticket)).isEmpty();
-        assertThat(tickets("key", -6).user(ticket)).isEmpty();
-        assertThat(tickets("other", 0).user(ticket)).isEmpty();
-        assertThatThrownBy(() -> tickets("", 0).user(ticket)).isInstanceOf(OperationException.class);
+    void withoutATicketKeyATicketLastsTwoHoursAndOnlyWithItsIssuer() throws OperationException {
+        String ticket = tickets.issue(LoginTickets.ROOT, ISSUED);
+        assertThat(new LoginTickets(tickets.keys(), () -> now).user(ticket)).isEmpty();
+        assertThat(userAfter(119, ticket)).contains(LoginTickets.ROOT);
+        assertThat(userAfter(-4, ticket)).contains(LoginTickets.ROOT);
+        assertThat(userAfter(120, ticket)).isEmpty();
+        assertThat(userAfter(-6, ticket)).isEmpty();
     }
 
     @Test
     void noCharacterOfATicketCanBeChanged() throws OperationException {
-        String ticket = tickets("key", 0).issue(LoginTickets.ROOT);
-        for (int i = 0; i < ticket.length(); i++) {
-            assertThat(tickets("key", 0)
-                            .user(ticket.substring(0, i) + (char) (ticket.charAt(i) ^ 1) + ticket.substring(i + 1)))
+        String ticket = tickets.issue(LoginTickets.ROOT, ISSUED);
+        // The last digit before the padding has bits that Base64 does not use.
+        for (int i = 0; i < ticket.indexOf('=') - 1; i++) {
+            assertThat(tickets.user(ticket.substring(0, i) + (char) (ticket.charAt(i) ^ 1) + ticket.substring(i + 1)))
                     .isEmpty();
         }
     }

@@ -28,6 +28,10 @@ final class FakeCluster {
     final List<String> transcript = new ArrayList<>();
     final Set<String> qnetdInvitations = new HashSet<>();
     final QuorumChecker checker = new QuorumChecker(this);
+
+    /** The version of pve-manager that all nodes announce. */
+    String proxmoxVersion = "";
+
     final FakeInspection inspection = new FakeInspection();
     final FakeCeph ceph = new FakeCeph(this);
 

@@ -3,7 +3,6 @@ package org.quorate.management.simulation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -69,12 +68,7 @@ record FakeHttps(FakeCluster cluster) implements HttpsConnector {
                     throw new IOException("the connection to " + target.label + " was reset");
                 }
                 boolean isLoggedIn = isProven && !user.equals(ClusterApi.NOBODY);
-                return serve(
-                        target,
-                        isLoggedIn ? LoginTickets.ofCluster(target.inspector()).issue(user) : "",
-                        method,
-                        path,
-                        parameters);
+                return serve(target, isLoggedIn ? ticketOf(target, user) : "", method, path, parameters);
             }
 
             @Override
@@ -102,14 +96,10 @@ record FakeHttps(FakeCluster cluster) implements HttpsConnector {
     @Override
     public PeerApi login(String host, String fingerprint, String user, String password) throws IOException {
         FakeNode target = connect(host, fingerprint);
-        boolean isRight = user.equals(LoginTickets.ROOT)
-                ? password.equals(PASSWORD)
-                : user.equals(JoinToken.userOf(password)) && JoinToken.isOpen(target.inspector(), user);
-        if (!isRight) {
+        if (!user.equals(LoginTickets.ROOT) || !password.equals(PASSWORD)) {
             throw new OperationException(OperationException.Kind.NOT_LOGGED_IN, "authentication failure");
         }
-        return withTicket(
-                host, fingerprint, LoginTickets.ofCluster(target.inspector()).issue(user), "", PeerApi.CHANGE_SECONDS);
+        return withTicket(host, fingerprint, ticketOf(target, user), "", PeerApi.CHANGE_SECONDS);
     }
 
     @Override
@@ -130,6 +120,11 @@ record FakeHttps(FakeCluster cluster) implements HttpsConnector {
         };
     }
 
+    /** Stands for a signature, which would take too long for the many runs of the tests. */
+    private static String ticketOf(FakeNode target, String user) throws IOException {
+        return user + ' ' + Arrays.hashCode(target.inspector().files().read(ClusterCertificates.TICKET_KEY));
+    }
+
     private static JsonNode serve(
             FakeNode target, String ticket, String method, String path, Map<String, String> parameters)
             throws IOException {
@@ -139,16 +134,12 @@ record FakeHttps(FakeCluster cluster) implements HttpsConnector {
             String user = ClusterApi.NOBODY;
             if (!ticket.isEmpty()) {
                 target.inspector().etcPve().requireMount();
-                user = LoginTickets.ofCluster(target.inspector())
-                        .user(ticket)
-                        .orElseThrow(
-                                () -> new OperationException(OperationException.Kind.NOT_LOGGED_IN, "invalid ticket"));
+                user = ticket.split(" ", 2)[0];
+                if (!ticket.equals(ticketOf(target, user))) {
+                    throw new OperationException(OperationException.Kind.NOT_LOGGED_IN, "invalid ticket");
+                }
             }
-            if (target.unknownRoutes.contains(path)) {
-                throw new OperationException(OperationException.Kind.UNKNOWN_REQUEST, "not implemented");
-            }
-            JsonNode answer = service.api().answer(user, method, path, parameters);
-            return answer instanceof ObjectNode object ? object.remove(target.unknownMembers) : answer;
+            return service.api().answer(user, method, path, parameters);
         } catch (IOException e) {
             OperationException exception = OperationException.of(e);
             return ApiJson.data(exception.kind().httpStatus(), "", ApiJson.failure(exception));

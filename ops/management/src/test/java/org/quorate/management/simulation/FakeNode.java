@@ -65,14 +65,8 @@ final class FakeNode {
     /** The value is false for a corosync that ignores {@code totem.secondary_keyfile}. */
     boolean supportsSecondaryKey = true;
 
-    /** Whether the port proves the keys. Neither release 1.0 nor an impostor does. */
+    /** Whether the port proves the keys. Neither pveproxy nor an impostor does. */
     boolean givesProofs = true;
-
-    /** The paths that the service does not know, as in an older release. */
-    final Set<String> unknownRoutes = new HashSet<>();
-
-    /** The members that the answers of the service lack, as in an older release. */
-    final Set<String> unknownMembers = new HashSet<>();
 
     /** The ids of the running containers. */
     final Set<String> containers = new HashSet<>();

@@ -59,6 +59,11 @@ final class FakePmxcfs implements PmxcfsControl {
     }
 
     @Override
+    public String proxmoxVersion(String name) {
+        return node.cluster.proxmoxVersion;
+    }
+
+    @Override
     public Freshness freshness() {
         return new Freshness("", Map.of());
     }

@@ -106,9 +106,6 @@ class OffMarksTest extends RollingTestBase {
         succeeds(mark("node", "c"));
         cluster.offOnPurpose.add("c");
         refused(start(cluster, reboot("b", "c")), "node 'c' is off on purpose");
-        cluster.node("d").unknownMembers.add("knows_guests");
-        refused(start(cluster, reboot()), "node 'd' runs a release that cannot skip a node that is off");
-        cluster.node("d").unknownMembers.clear();
         assertThat(start(cluster, reboot())).as("%s", cluster.transcript).isTrue();
         assertThat(cluster.transcript).contains("a: c is off on purpose, and is skipped.");
         assertThat(state().plan().nodes()).containsExactly("b", "d", "e", "a");

@@ -28,7 +28,6 @@ import org.quorate.ha.store.PveStore;
 import org.quorate.host.BootId;
 import org.quorate.management.change.ClusterLeave;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.rolling.NodeActivity;
 import org.quorate.management.rolling.RollingOperation;
 import org.quorate.management.rolling.RollingOperation.Resumption;
 import org.quorate.management.rolling.state.RollingDetails;
@@ -243,14 +242,6 @@ class RollingOperationTest extends RollingTestBase {
         long beganMs = state().position().sinceMs();
         runUntil(cluster, jobs("b")::isRunning);
         assertThat(cluster.now().toEpochMilli() - beganMs).isGreaterThan(24_000);
-    }
-
-    @Test
-    void anOlderReleaseIsRefusedOnlyIfItHasATurn() {
-        cluster.node("c").unknownRoutes.add(NodeActivity.PATH);
-        refused(start(cluster, reboot()), "'c' runs a release without");
-        succeeds(start(cluster, reboot("b")));
-        ends(Status.DONE, "");
     }
 
     @Test

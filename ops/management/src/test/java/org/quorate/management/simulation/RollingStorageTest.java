@@ -11,7 +11,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.management.rolling.RollingOperation.Resumption;
 import org.quorate.management.rolling.state.RollingDetails;
-import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.rolling.state.RollingPlan;
 import org.quorate.management.rolling.state.RollingState.Status;
 import org.quorate.management.rolling.state.RollingStep;
@@ -127,23 +126,6 @@ class RollingStorageTest extends RollingTestBase {
         runUntil(cluster, ceph.noout::isEmpty);
         assertThat(ceph.down).isEmpty();
         assertThat(state().status()).isEqualTo(Status.PAUSED);
-    }
-
-    @Test
-    void theNextTurnClearsWhatADowngradedNodeHasLeft() {
-        FakeCeph ceph = withCeph();
-        succeeds(start(cluster, reboot("c")));
-        ceph.noout.add("osd.1");
-        write(
-                "priv/rolling-details.json",
-                cluster.node("a")
-                        .files
-                        .content(RollingFile.DETAILS)
-                        .replace(
-                                "\"ceph_daemons\":[],\"noout\":[]",
-                                "\"ceph_daemons\":[\"mon.b\"],\"noout\":[\"osd.1\"]"));
-        ends(Status.DONE, "");
-        assertThat(ceph.noout).isEmpty();
     }
 
     @Test

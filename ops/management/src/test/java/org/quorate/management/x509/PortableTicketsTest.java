@@ -27,7 +27,7 @@ class PortableTicketsTest {
     @Test
     void whatIsIssuedIsWhatOpensslAndPerlCompute() throws OperationException {
         LoginTickets tickets = tickets(Instant.EPOCH, ISSUED);
-        assertThat(tickets.issuePortable(LoginTickets.ROOT, ISSUED)).isEqualTo(signed.getFirst());
+        assertThat(tickets.issue(LoginTickets.ROOT, ISSUED)).isEqualTo(signed.getFirst());
         assertThat(tickets.csrfToken(signed.getFirst())).isEqualTo(CSRF);
         assertThat(tickets.isCsrfToken(CSRF, signed.getFirst(), LoginTickets.ROOT))
                 .isTrue();

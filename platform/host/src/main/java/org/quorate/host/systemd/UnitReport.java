@@ -21,7 +21,6 @@ import java.util.stream.Stream;
  * @param parts the units that are managed with it
  * @param sharedParts those among them that another managed unit needs too, each with that unit
  * @param dependents the units that HA does not manage, but that a regular stop of the unit ends
- * @param containsFully whether the guard contains those too, and lets no stop command run late. That of 1.0.0 does neither
  * @param hazards why it could run twice, each with what to do
  * @param localData the directories on this node's own disks in which the running unit keeps data
  */
@@ -33,7 +32,6 @@ public record UnitReport(
         List<String> parts,
         Map<String, String> sharedParts,
         List<String> dependents,
-        boolean containsFully,
         List<String> hazards,
         List<String> localData) {
     /**
@@ -80,7 +78,6 @@ public record UnitReport(
                 ids(family.parts()),
                 sharedParts,
                 dependents(graph, family, families.values()),
-                true,
                 hazards,
                 localData(systemctl, root, family));
     }

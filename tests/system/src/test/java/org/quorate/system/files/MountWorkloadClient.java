@@ -120,7 +120,7 @@ final class MountWorkloadClient implements AutoCloseable {
         String value = padded(mount.node() + "-" + number, length - 1);
         String path = paths.writes(mount.node());
         return change(Kind.WRITE, path, value, root -> {
-            // The file stays open, because the token lingers only for a writer whose next call follows at once.
+            // The file stays open, because the token waits only for a writer whose next call follows at once.
             FileChannel file = openWrites == null ? FileChannel.open(root.resolve(path), WRITE) : openWrites;
             openWrites = file;
             try {

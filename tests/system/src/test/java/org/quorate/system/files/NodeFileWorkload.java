@@ -25,7 +25,7 @@ final class NodeFileWorkload {
         IDLE,
         /** The threads change files, registers, lines, logs and locks, each about ten times per second. */
         STEADY,
-        /** One thread writes without a pause, which is when the token lingers on its node. */
+        /** One thread writes without a pause, which is when the token waits on its node. */
         WRITE_BURST,
         /** One thread appends without a pause. */
         APPEND_BURST

@@ -5,8 +5,7 @@ import java.util.function.LongSupplier;
 
 /**
  * The guard's clock, which is never slewed, never goes back, and counts the time in which the machine is suspended. It continues across
- * an upgrade. A suspend while no guard ran does not count, so that the clock agrees with that of an older release, which uses the raw
- * clock alone, and with which a lease may be exchanged in a handover. One thread uses an instance.
+ * an upgrade. A suspend while no guard ran does not count. One thread uses an instance.
  */
 final class GuardClock {
     private final LongSupplier rawMillis;

@@ -58,11 +58,6 @@ record GuardFiles(Path directory) {
         Files.deleteIfExists(directory.resolve("upgrading"));
     }
 
-    /** Returns whether the package has announced that the next guard may be of an older release. */
-    boolean isDowngrading() {
-        return Files.exists(directory.resolve("downgrading"));
-    }
-
     /** Returns whether a guard has promised a reset. If it has died, its successor must not feed the device. */
     boolean isLeased() {
         return Files.exists(directory.resolve("leased"));

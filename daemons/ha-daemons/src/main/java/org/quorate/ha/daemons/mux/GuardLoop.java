@@ -28,7 +28,6 @@ import org.quorate.ha.lease.GuardRequest;
 import org.quorate.ha.lease.GuardStatus;
 import org.quorate.ha.lease.GuardedService;
 import org.quorate.ha.lease.Heartbeat;
-import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.watchdog.WatchdogClientTable;
 import org.quorate.host.systemd.Systemctl;
 
@@ -71,9 +70,6 @@ final class GuardLoop implements Guard.Host {
     GuardLoop(Surroundings around) {
         this.around = around;
         guard = new Guard(this, around.device().timeouts(), new SecureRandom().nextLong() | 1, now());
-        if (!around.device().isReliable()) {
-            guard.distrustDevice();
-        }
         worker = new ContainmentWorker(this::notice);
         watch = new ContainmentWatch(new ContainmentCheck(Systemctl.LOCAL, around.barrier()), this::runCheck);
         inspector =
@@ -139,9 +135,6 @@ final class GuardLoop implements Guard.Host {
                 .flatMap(contained -> watch.poll(contained, now()))
                 .ifPresent(violation -> guard.containAgain(violation, now()));
         long next = guard.tick(now());
-        if (!guard.usesDevice() && around.device().descriptor() >= 0) {
-            disarmUnreliableDevice();
-        }
         // An LRM under locks has hung or died, and its services still run. The master takes them over when the lock
         // expires, so the device must expire first, however healthy the leases are.
         if (around.mayFeed().getAsBoolean()) {
@@ -168,15 +161,6 @@ final class GuardLoop implements Guard.Host {
                 barrierFailure = e.toString();
                 notice("cannot change which guests systemd may start: " + e);
             }
-        }
-    }
-
-    private void disarmUnreliableDevice() {
-        try {
-            around.device().disarm();
-            notice("the unreliable watchdog is disarmed, because no master relies on it any more");
-        } catch (IOException e) {
-            around.log().log(Level.ERROR, "cannot disarm the unreliable watchdog, so it may reset the node: " + e);
         }
     }
 
@@ -292,8 +276,6 @@ final class GuardLoop implements Guard.Host {
                 around.files().writeConfig(config.get());
             }
             around.files().writeHandover(handover.get());
-            // A successor of an earlier release would never remove the barrier. Any other sets it again at once.
-            around.barrier().set(Set.of());
         }
         return handover.isPresent();
     }
@@ -310,20 +292,8 @@ final class GuardLoop implements Guard.Host {
     @Override
     public void send(int node, Heartbeat heartbeat) {
         if (socket != null) {
-            socket.send(node, limitedForDowngrade(heartbeat, around.files()));
+            socket.send(node, heartbeat);
         }
-    }
-
-    /** An older guard assumes shorter grants of its predecessor. It is safe that this guard remembers more than the peer is told. */
-    static Heartbeat limitedForDowngrade(Heartbeat heartbeat, GuardFiles files) {
-        if (heartbeat instanceof Heartbeat.Reply reply) {
-            long limit = reply.request().millis() + LeaseTimes.MAX_LEGACY_LEASE;
-            if (reply.granted() > limit && files.isDowngrading()) {
-                return new Heartbeat.Reply(
-                        reply.from(), reply.sent(), reply.request(), limit, reply.expired(), reply.news());
-            }
-        }
-        return heartbeat;
     }
 
     @Override

@@ -120,7 +120,7 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
     }
 
     @Override
-    public boolean isReliable() {
+    public boolean exists() {
         return true;
     }
 

@@ -12,8 +12,8 @@ interface WatchdogDevice {
         return WatchdogTimeouts.NONE;
     }
 
-    /** Returns whether the node may promise a reset by this device. */
-    default boolean isReliable() {
+    /** Returns whether there is a device, so that the node may promise a reset. */
+    default boolean exists() {
         return false;
     }
 

@@ -124,7 +124,7 @@ public final class WatchdogMuxMain {
             lockMemory(handover.isPresent());
             WatchdogDevice device = handover.isEmpty()
                     ? watchdog.arm()
-                    : watchdog.resume(inherited.getAsInt(), handover.get().timeouts(), history::released);
+                    : watchdog.resume(inherited.getAsInt(), handover.get().timeouts());
             // Threads of this process signal it until the process ends, so it is never closed.
             EventFd wake = new EventFd();
             GuardLoop guard = new GuardLoop(new GuardLoop.Surroundings(
@@ -137,9 +137,9 @@ public final class WatchdogMuxMain {
                     journal::log,
                     this::record));
             try {
-                // A client takes its connection as proof that it will be reset, and would start services under a device
-                // that never fires.
-                if (device.isReliable()) {
+                // A client takes its connection as proof that it will be reset, and would start services without a
+                // device.
+                if (device.exists()) {
                     clients.listen();
                 }
                 if (device.descriptor() >= 0) {
@@ -284,7 +284,7 @@ public final class WatchdogMuxMain {
         } catch (IOException e) {
             journal.log(Level.NOTICE, "the upgrade has failed, so this process goes on: " + e.getMessage());
             guard.cancelHandover();
-            if (device.isReliable()) {
+            if (device.exists()) {
                 clients.listen();
             }
             return true;

@@ -33,7 +33,7 @@ class WatchdogMuxServerTest implements WatchdogDevice {
     private SocketWatchdog client;
 
     @Override
-    public boolean isReliable() {
+    public boolean exists() {
         return true;
     }
 

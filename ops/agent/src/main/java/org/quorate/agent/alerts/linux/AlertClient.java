@@ -52,15 +52,13 @@ final class AlertClient {
 
     private AlertProtocol.Response send(
             String node, List<String> addresses, AlertProtocol.Request request, Duration timeout) throws IOException {
-        PeerClient.Peer peer = PeerClient.Peer.member(node, addresses);
+        PeerClient.Peer peer = new PeerClient.Peer(node, addresses);
         try (PeerConnection connection =
                 client.connect(peer, ports(), List.of(key), PeerClient.Deadline.after(TIMEOUT))) {
             peer.requireProof(connection.isProven(), "the key of the current alert targets");
             ApiClient.Limits limits = new ApiClient.Limits(CONNECT, timeout, AlertProtocol.MAX_BYTES);
-            AlertProtocol.Response response = protocol.send(
+            return protocol.send(
                     request, (form, headers) -> connection.send("POST", AlertProtocol.PATH, form, headers, limits));
-            client.remember(peer, connection.endpoint());
-            return response;
         }
     }
 

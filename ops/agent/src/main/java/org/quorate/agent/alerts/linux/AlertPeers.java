@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.quorate.ha.store.Members;
-import org.quorate.host.ProvingNodes;
+import org.quorate.host.PeerClient;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.EditableCorosyncConf;
@@ -28,7 +28,7 @@ record AlertPeers(String cluster, Map<String, List<String>> addresses) {
         Optional<EditableCorosyncConf> conf = parse(corosyncConf);
         Map<String, List<String>> addresses = new TreeMap<>();
         BiConsumer<String, String> add = (node, address) -> addresses
-                .computeIfAbsent(ProvingNodes.hostNameOf(node), _ -> new ArrayList<>())
+                .computeIfAbsent(PeerClient.Peer.hostNameOf(node), _ -> new ArrayList<>())
                 .add(address);
         add.accept(self, "127.0.0.1");
         for (NodelistEntry node : conf.map(EditableCorosyncConf::nodes).orElse(List.of())) {

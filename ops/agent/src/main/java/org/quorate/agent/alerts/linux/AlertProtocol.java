@@ -22,8 +22,8 @@ import org.quorate.host.Sha256;
 import org.quorate.management.OperationException;
 
 /**
- * The requests between the nodes, on the HTTPS port. Each message proves the key of the {@link AlertSettings} by itself, because a node of
- * release 1.0 cannot do that for the connection. A response is bound to its request. A status could be replayed, which merges nothing new,
+ * The requests between the nodes, on the HTTPS port. Each message proves the key of the {@link AlertSettings} by itself, which
+ * release 1.1.1 requires. A response is bound to its request. A status could be replayed, which merges nothing new,
  * and never counts as a sign of life. No message has a secret.
  */
 final class AlertProtocol {
@@ -70,7 +70,7 @@ final class AlertProtocol {
                 transport.post(Map.of(PARAMETER, message), Map.of(DIGEST, digest, PROOF, requestProof(digest)));
         if (response.status() != HttpURLConnection.HTTP_OK) {
             throw new IOException("HTTP status " + response.status()
-                    + "; the node lacks the current targets or node list, has stalled, or runs an older release");
+                    + "; the node lacks the current targets or node list, or has stalled");
         }
         if (!Hmac.areEqual(
                 responseProof(digest, response.body()), response.headers().getOrDefault(PROOF, ""))) {

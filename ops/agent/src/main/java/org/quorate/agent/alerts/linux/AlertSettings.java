@@ -29,7 +29,7 @@ public record AlertSettings(int version, String key, List<AlertTarget> targets) 
     static final Path SHARED = EtcPve.ALERT_TARGETS;
     static final Path LOCAL_COPY = Path.of("/var/lib/quorate/alerts/targets.json");
 
-    /** Release 1.0 would ignore a format and lose the alerts, so a file that has one gets a version that it refuses. */
+    /** The version of a file with a format, a template or a heartbeat. Any other has version 1. */
     private static final int VERSION = 2;
 
     private static final int MAX_TARGETS = 8;

@@ -36,7 +36,7 @@ public final class PmxcfsNotReplicatingCheck extends HealthCheck {
                 join. If the cluster has written anything in the meantime, the cluster's files replace the changes
                 made in local mode; the node keeps a copy, and 'quorate fs conflicts' lists and restores them. If
                 the cluster has written nothing, all nodes take those changes. If any node runs the pmxcfs of
-                Proxmox VE or an earlier release of Quorate, the side with more changes wins instead, so the doctor
+                Proxmox VE, the side with more changes wins instead, so the doctor
                 prints no restart command.
                 """);
     }
@@ -88,7 +88,7 @@ public final class PmxcfsNotReplicatingCheck extends HealthCheck {
                                     .losing(RESTART_RISK));
                 } else {
                     findingBuilder
-                            .because("a node runs, or may run, the pmxcfs of Proxmox VE or of an earlier release")
+                            .because("a node runs, or may run, the pmxcfs of Proxmox VE")
                             .suggestFix(
                                     "If nothing was written there in local mode, restart pmxcfs as a service. Otherwise a restart can"
                                             + " replace the cluster's files: copy what you need from its /etc/pve, stop its pmxcfs, rename"

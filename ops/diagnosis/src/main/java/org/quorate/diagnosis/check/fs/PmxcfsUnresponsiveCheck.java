@@ -21,7 +21,7 @@ public final class PmxcfsUnresponsiveCheck extends HealthCheck {
         super("QR-FS-001", DoctorCheckStage.STANDSTILL, "pmxcfs on a node is unresponsive", """
                 The pmxcfs process on a node is paused or hangs. As soon as other nodes wait for it, Quorate's daemon
                 evicts it from the process group, and it rejoins by itself when it runs again. With corosync, or with the
-                pmxcfs of Proxmox VE or of an earlier release, it can stay in the group. Writes then fail on every node
+                pmxcfs of Proxmox VE, it can stay in the group. Writes then fail on every node
                 from the next time that any node joins or leaves.
                 """);
     }

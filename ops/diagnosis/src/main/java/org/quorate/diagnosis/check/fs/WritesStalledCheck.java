@@ -64,7 +64,7 @@ public final class WritesStalledCheck extends HealthCheck {
 
     private static void report(DoctorCheckContext exam, RespondingNode node, ReplicationFacts replication) {
         Optional<Long> culprit = replication.awaited().stream()
-                .filter(id -> !replication.isHeldUpByCorosync()
+                .filter(id -> !replication.waitsForCorosync()
                         && exam.cluster().answer(id).isPresent())
                 .findFirst();
         FindingBuilder finding = exam.report(

@@ -81,7 +81,7 @@ public final class CertificateCheck extends HealthCheck {
         // Nodes compare fingerprints, so they accept a certificate that the operator has put in the place of the
         // cluster's.
         long nowMs = node.facts().takenMs();
-        boolean stillWorks = certificate.code() == null
+        boolean stillWorks = certificate.fault().isEmpty()
                 ? certificate.notBeforeMs() <= nowMs && nowMs <= certificate.notAfterMs()
                 : certificate.code() == TrustFacts.CertificateFault.FOREIGN_CA && !certificate.ofCluster();
         String file = "/etc/pve/" + certificate.file().replace("local/", "nodes/" + node.name() + '/');

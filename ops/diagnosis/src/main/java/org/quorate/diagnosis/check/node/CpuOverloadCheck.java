@@ -4,6 +4,7 @@ import static org.quorate.diagnosis.finding.FixSteps.read;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.quorate.diagnosis.fact.CpuAndMemoryFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RunQueueFacts;
@@ -45,14 +46,9 @@ public final class CpuOverloadCheck extends HealthCheck {
     }
 
     private static List<String> evidence(CpuAndMemoryFacts machine) {
-        RunQueueFacts queue = machine.runQueue();
+        RunQueueFacts queue = Objects.requireNonNull(machine.runQueue());
         String load = "its load average is " + Math.round(machine.load()) + " on "
-                + TextFormatting.count(queue == null ? machine.processors() : queue.cpus(), "CPU");
-        if (queue == null) {
-            return List.of(
-                    load,
-                    "its probes have timed out; its older release neither waits for them nor names the processes");
-        }
+                + TextFormatting.count(queue.cpus(), "CPU");
         List<String> lines = new ArrayList<>(List.of(load + ", and " + queue.runnable() + " threads are runnable"));
         queue.busiest().forEach(program -> lines.add(describe(program)));
         if (queue.busiest().stream().mapToInt(RunQueueFacts.Program::percent).sum() < MOST_PERCENT) {

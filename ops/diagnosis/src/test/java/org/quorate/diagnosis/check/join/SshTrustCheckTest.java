@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.check.FakeMounts;
+import org.quorate.diagnosis.fact.TrustFacts;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -24,6 +25,7 @@ class SshTrustCheckTest {
                         1,
                         "/tree/trust/ssh_faults",
                         List.of("ssh cannot read its configuration: /etc/ssh/ssh_config: line 3"))
+                .set(1, "/tree/trust/ssh_codes", List.of(TrustFacts.SshFault.CLIENT_CONFIGURATION))
                 .first(new SshTrustCheck(), Severity.WARNING);
         assertThat(finding.command()).isEmpty();
         assertThat(finding.advice()).startsWith("Correct that file");

@@ -4,8 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a rolling operation knows about guests and storage. It has a file of its own, because a node of 1.0.0 drops unknown members
- * when it rewrites the state file, as it does during an upgrade.
+ * What a rolling operation knows about guests and storage. It has a file of its own beside the state file.
  *
  * @param check a shell command that succeeds while the replicated storage can spare the node, or empty
  * @param drains whether a restart moves the HA services away even where it need not
@@ -17,7 +16,7 @@ public record RollingDetails(String check, boolean drains, boolean allowsDegrade
     /** Stands for every key in {@code announced}. */
     private static final String ALL = "*";
 
-    /** The details of an operation that 1.0.0 has started, whose plan announced moves, and no single interruption. */
+    /** The details of an operation that was stored without them, whose plan announced moves, and no single interruption. */
     public static final RollingDetails NONE = new RollingDetails("", true, false, List.of(ALL), Turn.EMPTY);
 
     /**

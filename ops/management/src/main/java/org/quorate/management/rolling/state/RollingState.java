@@ -100,7 +100,7 @@ public record RollingState(
 
     /**
      * Parses both files, and throws if one is damaged or has another format. An empty state means no operation. The details of another
-     * operation are ignored, because 1.0.0 leaves them behind when it starts one.
+     * operation are ignored.
      */
     public static Optional<RollingState> parse(String text, String detailsText) throws OperationException {
         if (text.isEmpty()) {
