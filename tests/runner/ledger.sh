@@ -3,6 +3,7 @@
 
 LEDGER=tests/soak/ledger
 SHARD_SECONDS=600
+SOAK_SECONDS=36000
 
 declare -A last_result=() last_commit=() last_seed=() last_seconds=() last_end=() last_inputs=()
 
@@ -132,25 +133,33 @@ show_shard() {
     echo "$line"
 }
 
-show_shards_without_current_pass() {
-    local name
+# Prints the shards that stand in the way of a release. The previous release is the commit $1.
+show_obstacles_to_release() {
+    local name since
+    since=$(TZ=UTC git log -1 --no-show-signature --format=%cd --date=format-local:%FT%TZ "$1") || return
     for name in "${shards[@]}"; do
-        is_current "$name" || show_shard "$name"
+        if [[ ${shard_section[$name]} == gate || ${last_result[$name]:-} != passed ]]; then
+            is_current "$name" || show_shard "$name"
+        elif [[ ! ${last_end[$name]} > $since ]]; then
+            echo "$(describe "$name")  before the previous release"
+        fi
     done
     show_former_failures
 }
 
 # Prints a line for each shard and a summary. It fails unless the latest run of each has passed.
 soak_status() {
-    local name passed=0 stale=0
+    local name passed=0 stale=0 seconds=0
     for name in "${shards[@]}"; do
         show_shard "$name"
+        seconds=$((seconds + ${last_seconds[$name]:-0}))
         if [ "${last_result[$name]:-}" = passed ]; then
             passed=$((passed + 1))
             ! is_stale "$name" || stale=$((stale + 1))
         fi
     done
     show_former_failures
+    echo "together they took $((seconds / 3600)) h $((seconds % 3600 / 60)) min$([ $seconds -le $SOAK_SECONDS ] || echo ", which is too long")"
     echo "$passed of ${#shards[@]} shards have passed, and $stale of those are stale"
     [[ $passed -eq ${#shards[@]} && -z $(failed_former_shards) ]]
 }

@@ -13,7 +13,7 @@ class.AnsibleController       ansible-core python3
 class.Browser\b               chromium chromium-driver curl
 class.(Test)?NetworkNamespace iproute2
 class.MonitoringPluginTest    nagios-nrpe-server nagios-nrpe-plugin
-class.(AlertNoise|DiskWear)Test python3
+class.DiskWearTest            python3
 class.Promtool                prometheus
 class.TrustProbeTest          openssh-client
 class.EverydayProgramsTest    vim git rsync perl python3

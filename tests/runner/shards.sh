@@ -5,7 +5,10 @@ SHARD_TABLE=tests/soak/shards
 
 # The names of all shards, in the order of the table.
 shards=()
-declare -A shard_load=() shard_module=() shard_sources=() shard_patterns=() shard_options=()
+declare -A shard_section=() shard_load=() shard_module=() shard_sources=()
+
+# For each shard, a line with the test patterns and the options of each of its variants. The seed of a run chooses one.
+declare -A shard_variants=()
 
 # Prints the sources of the classes that have long tests, of their own or inherited.
 long_test_sources() {
@@ -19,7 +22,7 @@ long_test_sources() {
 
 # Reads the table, and refuses it unless every long test is in a shard.
 read_shards() {
-    local name load tests test source
+    local name load tests test source section=other
     local -A taken_methods=() rest_taker=()
     local long_tests table
     long_tests=$(long_test_sources)
@@ -28,8 +31,12 @@ read_shards() {
         [ -z "$test" ] || taken_methods[${test%%#*}]+="+${test#*#}"
     done <<<"$(grep -oE '[^ ]+#[^ ]+' <<<"$table")"
     while read -r name load tests; do
-        [[ $name =~ ^[a-z][a-z0-9-]*(/[1-9][0-9]*)?$ && $load =~ ^(compute|light|heavy|alone)$ && -n $tests ]] ||
-            die "$SHARD_TABLE: the line '$name $load $tests' is not NAME[/PARTS] compute|light|heavy|alone TEST..." 65
+        if [[ $name$load =~ ^\[(gate|doctor|other)]$ ]]; then
+            section=${BASH_REMATCH[1]}
+            continue
+        fi
+        [[ $name =~ ^[a-z][a-z0-9-]*([/%][1-9][0-9]*)?$ && $load =~ ^(compute|light|heavy|alone)$ && -n $tests ]] ||
+            die "$SHARD_TABLE: the line '$name $load $tests' is not NAME[/PARTS|%PARTS] compute|light|heavy|alone TEST..." 65
         read_shard "$name" "$load" "$tests"
     done <<<"$table"
     for source in $long_tests; do
@@ -39,7 +46,7 @@ read_shards() {
 
 # Adds the shards of one line of the table. It uses the variables of read_shards.
 read_shard() {
-    local name=${1%/*} parts=${1#*/} words test class source path module='' sources='' patterns='' part shard
+    local name=${1%[/%]*} parts=${1#*[/%]} words test class source path module='' sources='' patterns='' part shard
     read -ra words <<<"$3"
     for test in "${words[@]}"; do
         class=${test%%#*}
@@ -55,14 +62,20 @@ read_shard() {
             [ -z "${taken_methods[$class]:-}" ] || patterns+=",!${path%.java}#${taken_methods[$class]#+}"
         fi
     done
-    [[ $1 == */* ]] || parts=1
+    [[ $1 == *[/%]* ]] || parts=1
     for ((part = 1; part <= parts; part++)); do
         shard=$name
-        [ "$parts" -eq 1 ] || shard+=-$part
-        [ -z "${shard_load[$shard]:-}" ] || die "$SHARD_TABLE: two shards have the name $shard" 65
-        shards+=("$shard")
-        shard_load[$shard]=$2 shard_module[$shard]=$module shard_sources[$shard]=$sources shard_patterns[$shard]=${patterns#,}
-        shard_options[$shard]="-Dquorate.part=$part -Dquorate.parts=$parts"
+        [[ $1 != */* || $parts -eq 1 ]] || shard+=-$part
+        if [ -z "${shard_load[$shard]:-}" ]; then
+            shards+=("$shard")
+            shard_section[$shard]=$section shard_load[$shard]=$2 shard_module[$shard]=$module
+        elif [[ $section != gate && "${shards[-1]} ${shard_load[$shard]} ${shard_module[$shard]}" == "$shard $2 $module" ]]; then
+            shard_variants[$shard]+=$'\n'
+        else
+            die "$SHARD_TABLE: two shards have the name $shard; variants must be adjacent, have one load and module, and not be in the gate" 65
+        fi
+        shard_sources[$shard]+=$sources
+        shard_variants[$shard]+="${patterns#,} -Dquorate.part=$part -Dquorate.parts=$parts"
     done
 }
 
@@ -91,7 +104,10 @@ inputs_of() {
     local module=${shard_module[$1]} sources used unused='^$' named
     sources=$(with_used_sources <<<"${shard_sources[$1]}")
     used="JDK|pom.xml|.mvn|$(with_dependencies "$module")"
-    if [ "$module" = tests/system ]; then
+    if [ "${shard_section[$1]}" = doctor ]; then
+        # What the doctor concludes from the facts is tested without machines.
+        used='ops/diagnosis/src/main/java/org/quorate/diagnosis/(probe|transport)'
+    elif [ "$module" = tests/system ]; then
         used+='|api|packaging|quorate|docs/java/examples'
         # The programs of the QDevice start through the top package of the command line.
         ! runs_only_daemons <<<"$sources" || unused='^(daemons/ha-daemons|ops/(agent|diagnosis|management)|ops/cli/.*/org/quorate/cli/[a-z]+)/'
@@ -134,5 +150,5 @@ digest_tests() {
 
 # Reads the output of file_checksums, and prints a digest of the shard $1 and its files.
 digest_inputs() {
-    { echo "${shard_patterns[$1]} ${shard_options[$1]}" && inputs_of "$1"; } | digest
+    { echo "${shard_variants[$1]}" && inputs_of "$1"; } | digest
 }

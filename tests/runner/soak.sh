@@ -38,6 +38,7 @@ failed_shards=()
 # Succeeds if the options choose the shard $1, whose index in the table is $2.
 is_chosen() {
     case $shard_choice in
+    gate) [ "${shard_section[$1]}" = gate ] && ! is_current "$1" ;;
     '') [ -n "$soak_seconds" ] || ! is_current "$1" ;;
     */*) [ $(($2 % ${shard_choice#*/} + 1)) -eq "${shard_choice%/*}" ] ;;
     *) [[ $1 == @(${shard_choice//,/|}) ]] ;;
@@ -60,7 +61,7 @@ chosen_shards() {
 
 select_shards() {
     local name source pattern patterns=()
-    [[ $shard_choice == */* ]] || IFS=, read -ra patterns <<<"$shard_choice"
+    [[ $shard_choice == @(gate|*/*) ]] || IFS=, read -ra patterns <<<"$shard_choice"
     for pattern in "${patterns[@]}"; do
         printf '%s\n' "${shards[@]}" | grep -qx -- "${pattern//\*/.*}" || die "'$pattern' chooses no shard; ./check --soak --status lists them" 64
     done
@@ -80,7 +81,7 @@ select_shards() {
 }
 
 start_shard() {
-    local name=$1 seed=$((RANDOM * 32768 + RANDOM)) niceness=1 limit=$COMPUTE_HUNG_SECONDS wrapper=() options command
+    local name=$1 seed=$((RANDOM * 32768 + RANDOM)) niceness=1 limit=$COMPUTE_HUNG_SECONDS wrapper=() variants patterns options command
     [ "${last_result[$name]:-}" != failed ] || seed=${last_seed[$name]}
     [ "${shard_module[$name]}" != tests/system ] || wrapper=("${around[@]}")
     if [ "${shard_load[$name]}" = compute ]; then
@@ -91,7 +92,9 @@ start_shard() {
         launched=$((SECONDS + LAUNCH_SECONDS))
         begin_interval
     fi
-    read -ra options <<<"${shard_options[$name]}"
+    mapfile -t variants <<<"${shard_variants[$name]}"
+    read -ra options <<<"${variants[seed % ${#variants[@]}]}"
+    patterns=${options[0]} options=("${options[@]:1}")
     if [ "${shard_module[$name]}" != tests/system ]; then
         # These tests compute for minutes, so the optimizing compiler pays in every module.
         # shellcheck disable=SC2016 # Maven expands this
@@ -99,7 +102,7 @@ start_shard() {
     elif with_used_sources <<<"${shard_sources[$name]}" | runs_only_daemons; then
         options+=(-Dinterop.onlyDaemons=true)
     fi
-    set_test_command "$name" "${shard_module[$name]}" "${shard_patterns[$name]}" soak
+    set_test_command "$name" "${shard_module[$name]}" "$patterns" soak
     rm -f "$logs/soak/$name.log"
     say "$name: started with the seed $seed"
     # However this script ends, timeout gets a signal, and passes it on to the shard's processes. Only timeout keeps the lock,

@@ -4,10 +4,16 @@
 set -eu
 
 cp "$1/release" .
-cp "$1"/packaging/{version,index,sbom,sign} packaging
+cp "$1"/packaging/{version,previous-release,index,sbom,sign} packaging
 echo /dist/ >>.gitignore
 echo '  <version>1.2.3</version>' >>pom.xml
-printf '## 1.2.3 (2027-01-31)\n\nThe notes.\n' >CHANGELOG.md
+git config user.name test
+git config user.email test@example.org
+git config commit.gpgSign false
+GIT_COMMITTER_DATE=2020-01-01T00:00:00Z git commit -q --allow-empty -m previous
+# shellcheck disable=SC2016 # the backquotes are Markdown
+printf '## 1.2.3 (2027-01-31)\n\nThe notes.\n## 1.2.2 (2020-01-01)\n\nThis release is the commit `%s`.\n' "$(git rev-parse HEAD)" >CHANGELOG.md
+sed -i 's/^a /[gate]\n&/; s/^c /[other]\n&/' tests/soak/shards
 cat >packaging/arm64-jdk <<'END'
 #!/bin/sh
 mkdir "$1"
@@ -41,8 +47,5 @@ printf '#!/bin/sh\necho amd64\n' >../bin/dpkg
 chmod +x ../bin/dpkg
 mkdir -m 700 "$GNUPGHOME"
 gpg --quiet --batch --passphrase '' --quick-generate-key test@example.org ed25519 sign
-git config user.name test
-git config user.email test@example.org
-git config commit.gpgSign false
 git add .
 git commit -qm ready

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code ./release} in a project whose shards a, b and c have passed. The module of b depends on that of a. */
+/** Tests {@code ./release} in a project whose shards a, b and c have passed. The module of b depends on that of a, and both are in the gate. */
 @Tag("scripts")
 class ReleaseScriptTest {
     private static final String RELEASE = "./release --key test@example.org";
@@ -43,7 +43,14 @@ class ReleaseScriptTest {
         String name = "quorate_1.2.3+g" + commit.substring(0, 10);
 
         assertThat(project.output(RELEASE))
-                .containsSubsequence("all 3 shards", "--test LatestRelease", name, "--test Arm64", "v1.2.3");
+                .containsSubsequence(
+                        "all others since 1.2.2",
+                        "1/6",
+                        "check \n",
+                        "--test LatestRelease",
+                        name,
+                        "--test Arm64",
+                        "v1.2.3");
 
         // A user has only the published key, and the manual's command.
         String verify = "cd dist/quorate-1.2.3 && eval \"$(grep -A 1 '^    key=' \"$SOURCES/docs/reference/package.md\""
@@ -63,7 +70,7 @@ class ReleaseScriptTest {
         assertEveryComponentHasTheHashOfItsFile();
 
         assertThat(project.output("cat CHANGELOG.md"))
-                .isEqualTo("## 1.2.3 (2027-01-31)\n\nThis release is the commit `" + commit + "`.\n\nThe notes.\n");
+                .startsWith("## 1.2.3 (2027-01-31)\n\nThis release is the commit `" + commit + "`.\n\nThe notes.\n");
         assertThat(project.output("git commit -qam named && " + RELEASE, 1)).contains("released as the tag");
         assertThat(project.output("git tag -d v1.2.3 && rm -r dist && " + RELEASE, 1))
                 .contains("released, because CHANGELOG.md names its commit");
@@ -95,11 +102,11 @@ class ReleaseScriptTest {
         assertThat(project.output("./release", 64)).contains("must be signed");
         assertThat(project.output("./release --key nobody@example.org", 1))
                 .contains("cannot sign with the key 'nobody@example.org'")
-                .doesNotContain("1/5");
+                .doesNotContain("1/6");
 
         project.output("gpg --batch --passphrase '' --quick-generate-key other@example.org ed25519 sign"
                 + " && echo 'local-user other@example.org' >\"$GNUPGHOME/gpg.conf\"");
-        assertThat(project.output(RELEASE, 1)).contains("another key").doesNotContain("1/5");
+        assertThat(project.output(RELEASE, 1)).contains("another key").doesNotContain("1/6");
         assertThat(project.output(
                         "mkdir ../files && echo >../files/Release && packaging/sign test@example.org ../files", 1))
                 .contains("exported no key");
@@ -137,13 +144,22 @@ class ReleaseScriptTest {
     }
 
     @Test
-    void everyShardMustHavePassedOnTheCommittedCode() {
+    void aShardOutsideTheGateMayBeStaleButNotOlderThanThePreviousRelease() {
+        assertThat(refusalAfter("sed -i '/^c /s/ 20..-/ 2019-/' tests/soak/ledger"))
+                .containsPattern("\nc .* before the previous release\n$");
+        assertThat(project.output(
+                        "touch core/c/src/main/java/New.java && git add . && git commit -qm new && " + RELEASE))
+                .contains("has the tag v1.2.3");
+    }
+
+    @Test
+    void theGateMustHavePassedOnTheCommittedCodeAndNoShardMayHaveFailed() {
         assertThat(refusalAfter("touch core/a/src/main/java/New.java"))
                 .containsPattern("\na .* stale: core/a.*\nb .* stale: core/a.*\n$");
         assertThat(refusalAfter("sed -i '/^c /d' tests/soak/ledger")).containsPattern("c +never run");
         assertThat(refusalAfter("sed -i '/^c /s/passed/skipped/' tests/soak/ledger"))
                 .containsPattern("c +skipped");
-        for (String shard : new String[] {"b", "removed"}) {
+        for (String shard : new String[] {"b", "c", "removed"}) {
             assertThat(refusalAfter("echo '" + shard
                             + " failed 1a2b3c4d  seed 7 5 s  2026-01-01T00:00:00Z  0' >>tests/soak/ledger"))
                     .containsPattern(shard + " +failed");
@@ -158,6 +174,7 @@ class ReleaseScriptTest {
         assertThat(refusalAfter("echo false >>quorate")).contains("the packages for amd64 were not built");
         assertThat(refusalAfter("sed -i 's/for jar in/& other-1/' quorate")).contains("differ in other-1.jar");
         assertThat(refusalAfter("echo '[ $arch = amd64 ]' >>quorate")).contains("for arm64 were not built");
-        assertThat(refusalAfter("echo false >>check")).contains("nothing is released");
+        assertThat(refusalAfter("echo false >>check")).contains("./check has not passed");
+        assertThat(refusalAfter("echo '[ $# = 0 ]' >>check")).contains("LatestReleaseUpgradeTest has not passed");
     }
 }

@@ -96,6 +96,48 @@ class SoakRunnerTest {
     }
 
     @Test
+    void theGateRunsItsShardsUntilTheyAreCurrent() {
+        project.output("sed -i 's/^b /[gate]\\n&/; s/^c /[other]\\n&/' tests/soak/shards");
+
+        assertThat(started(project.output("./check --soak --shard gate"))).containsExactly("b");
+        assertThat(started(project.output("./check --soak --shard gate"))).isEmpty();
+    }
+
+    @Test
+    void theSeedChoosesAVariantSoThatAFailureRepeatsIt() {
+        project.output("sed -i 's/^c .*/c%2 compute CTest\\nc compute CTest#slow/' tests/soak/shards");
+        String script = "echo 'c failed 1a2b3c4d  seed %d 5 s  2026-01-01T00:00:00Z  0' >tests/soak/ledger;"
+                + " ./check --soak --shard c >/dev/null; cat ../c.arguments";
+
+        assertThat(project.output(script.formatted(30))).contains("part=1 -Dquorate.parts=2", "!CTest#slow");
+        assertThat(project.output(script.formatted(31))).contains("part=2 -Dquorate.parts=2");
+        assertThat(project.output(script.formatted(32))).contains("=CTest#slow", "parts=1");
+        assertThat(project.output("sed -i '1i [gate]' tests/soak/shards; ./check --soak", 65))
+                .contains("not be in the gate");
+    }
+
+    @Test
+    void theStatusSaysIfAllShardsTakeMoreThanTenHours() {
+        String script =
+                "printf '%%s passed 1a2b3c4d  seed 1 %d s  2026-01-01T00:00:00Z  0\\n' a b c >tests/soak/ledger;"
+                        + " ./check --soak --status";
+
+        assertThat(project.output(script.formatted(12_000))).contains("together they took 10 h 0 min\n");
+        assertThat(project.output(script.formatted(12_020))).contains("10 h 1 min, which is too long");
+    }
+
+    @Test
+    void onlyItsProbesAndTransportMakeAShardOfTheDoctorStale() {
+        String inputs = "cd \"$SOURCES\"; for part in selection shards; do . tests/runner/$part.sh; done; read_shards;"
+                + " git ls-files | inputs_of drills-ha | grep -v ^tests/system/src/ | xargs dirname | sort -u";
+
+        assertThat(project.output(inputs).lines())
+                .containsExactly(
+                        "ops/diagnosis/src/main/java/org/quorate/diagnosis/probe",
+                        "ops/diagnosis/src/main/java/org/quorate/diagnosis/transport");
+    }
+
+    @Test
     void aFailureThatMavenIgnoresIsNoPass() {
         project.output("sed -i '/^shard=/a echo \"<<< FAILURE!\"' ../bin/mvn");
 
