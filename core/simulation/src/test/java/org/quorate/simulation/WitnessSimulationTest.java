@@ -86,6 +86,45 @@ class WitnessSimulationTest {
         assertThat(hasWrittenAfter(run(variant + BLACKOUT), 61)).isFalse();
     }
 
+    /** Node 2 has written alone, and its hanging disk forgets that node 1 has joined it. Node 1 has the longer unsynced tail. */
+    @Test
+    void whatANodeWritesAfterALoneBootSurvivesEvenIfItHasForgottenAJoin() throws ScenarioSyntaxException {
+        FileSystemSimulation files = run("""
+                links 1
+                crypto none none
+                totem token: 1000
+                quorum device.timeout: 2000
+                quorum device.sync_timeout: 3000
+                seed 5504172927439091256
+                duration 93142ms
+                at 10564ms files 1 killed
+                at 12212ms files 2 killed
+                at 17858ms kill 2
+                at 18268ms files 1 started
+                at 26110ms start 2
+                at 27248ms leave 2
+                at 36124ms start 2
+                at 36568ms files 2 killed
+                at 43872ms kill 1
+                at 43872ms kill 2
+                at 45862ms start 2
+                at 47044ms start 1
+                at 50610ms leave 1
+                at 52330ms start 1
+                at 53920ms files 2 hanging
+                at 63404ms files 1 stopped
+                at 66568ms files 1 started
+                at 66736ms kill 1
+                at 66736ms kill 2
+                at 68348ms start 2
+                at 78198ms start 1
+                at 86272ms partition 1 | 2
+                at 93142ms repair
+                """);
+
+        assertThat(files.conflictCopies()).isOne();
+    }
+
     @Test
     void theGuaranteesHoldUnderRandomFaults() throws InterruptedException {
         FailingSeedSearch.assertNewSeedsPass(30, RunKind.WITNESS);

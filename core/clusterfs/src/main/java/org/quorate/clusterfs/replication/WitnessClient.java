@@ -23,7 +23,7 @@ final class WitnessClient {
         PENDING,
         /** The peer has gone on alone, or may have. */
         OUTDATED,
-        /** The node may write although the stale-files rule would make it wait. */
+        /** The node may write whatever the stale-files rule says, and its term counts as a recovery. */
         VOUCHED,
         /** The node may write, but nobody wants to. It begins no term yet, so that its peer can still boot alone. */
         DORMANT,
@@ -129,7 +129,10 @@ final class WitnessClient {
         if ((passes || isVouched) && known.revision() != 0 && !write(known, true, term)) {
             return Verdict.PENDING;
         }
-        return !passes && isVouched ? Verdict.VOUCHED : Verdict.SILENT;
+        // Suppose that A writes alone, its disk hangs, B joins, and A loses power. A then takes itself for the last one
+        // running. Its term must count as a recovery all the same, or B's longer unsynced tail would replace it.
+        boolean wasAway = !last.isOpen() && last.standing() != LastTerm.Standing.EXEMPT;
+        return isVouched && (!passes || wasAway) ? Verdict.VOUCHED : Verdict.SILENT;
     }
 
     /** Returns the witness for this member's hello. Only a group of both nodes can change it. */
