@@ -125,6 +125,31 @@ class WitnessSimulationTest {
         assertThat(files.conflictCopies()).isOne();
     }
 
+    /** Node 1 has the vote for a few seconds, and qnetd then forgets its term. The outcome must not depend on when the poll is due. */
+    @ParameterizedTest
+    @ValueSource(ints = {70, 72, 74, 76, 78})
+    void aNodeWithoutTheVoteRemembersThatItsPeerWentOn(int split) throws ScenarioSyntaxException {
+        FileSystemSimulation files = run("""
+                totem token: 1000
+                quorum device.timeout: 2000
+                quorum device.sync_timeout: 3000
+                at %ds partition 1 | 2
+                at %ds qnetd 1 disk lost
+                at %2$ds kill 1
+                at 110s repair
+                duration 130s
+                """.formatted(split, split + 7));
+
+        assertThat(files.hasWaitedForNewerFiles()).isTrue();
+        assertThat(files.conflictCopies()).isZero();
+    }
+
+    /** The same happens after a lone boot of node 1, whose files would then replace what node 2 has synced. */
+    @Test
+    void itAlsoRemembersThatItsPeerBootedAlone() throws InterruptedException {
+        FailingSeedSearch.assertSeedPasses(855_007_585, RunKind.WITNESS);
+    }
+
     @Test
     void theGuaranteesHoldUnderRandomFaults() throws InterruptedException {
         FailingSeedSearch.assertNewSeedsPass(30, RunKind.WITNESS);

@@ -395,7 +395,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             return;
         }
         if (verdict == Verdict.OUTDATED) {
-            lastTerm.record(new TermEvent.Outdated(quorum.layout().votes().keySet()));
+            lastTerm.outdated();
         }
         phase = Phase.EXCHANGE;
         isDormant = verdict == Verdict.DORMANT;
@@ -798,6 +798,17 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             }
             fsync.answerDurable();
         }
+        if (awaitsVote() && witness.hasSeenTakeover(lastTerm.announcement())) {
+            store(lastTerm::outdated);
+        }
+    }
+
+    /**
+     * Returns whether this member is alone, and would go on as in a failover if it got the QDevice's vote. Suppose that A gets the vote
+     * first, writes and fails, and qnetd loses its disk. B then knows of those writes only if it has read the record meanwhile.
+     */
+    private boolean awaitsVote() {
+        return machine.members().isAlone() && witness.isBound() && lastTerm.isInFailover();
     }
 
     /**
@@ -837,7 +848,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         }
         dormantTicks += isDormant() ? 1 : 0;
         wake();
-        witness.tick(phase == Phase.WITNESS);
+        witness.tick(phase == Phase.WITNESS || awaitsVote());
         followWitness();
         if (phase != Phase.EXCHANGE && phase != Phase.WITNESS) {
             staleFiles.logChange(phase != Phase.READ_ONLY);

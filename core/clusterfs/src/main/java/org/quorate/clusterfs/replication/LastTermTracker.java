@@ -108,6 +108,11 @@ final class LastTermTracker {
                 && log.term().isOfMajority();
     }
 
+    /** Returns whether this member has lost quorum so recently that a QDevice's vote would continue its term. */
+    boolean isInFailover() {
+        return machine.elapsed() <= state.failoverUntil();
+    }
+
     /** Records the verdict for the group's ring. While that is in transit, the ring is neither quorate nor without quorum. */
     void quorumChanged() throws StoreException {
         if (quorum.isRingWithoutQuorum()) {
@@ -139,6 +144,11 @@ final class LastTermTracker {
             record(quorumLost());
         }
         record(new TermEvent.Left());
+    }
+
+    /** Records that the witness has shown this member to be behind its peer. */
+    void outdated() throws StoreException {
+        record(new TermEvent.Outdated(quorum.layout().votes().keySet()));
     }
 
     /** Records a new connection to corosync. */

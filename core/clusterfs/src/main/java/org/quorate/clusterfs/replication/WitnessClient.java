@@ -135,6 +135,11 @@ final class WitnessClient {
         return isVouched && (!passes || wasAway) ? Verdict.VOUCHED : Verdict.SILENT;
     }
 
+    /** Returns whether an answer to the current exchange shows that the peer has gone on alone. */
+    boolean hasSeenTakeover(LastTerm last) {
+        return isFresh && record != null && WitnessRule.isOutdated(last, record);
+    }
+
     /** Returns the witness for this member's hello. Only a group of both nodes can change it. */
     long offerWith(LastTerm last) {
         if (machine.members().isAlone()) {
@@ -252,7 +257,7 @@ final class WitnessClient {
                 : "qnetd has no record that both nodes have agreed on, or cannot write it";
     }
 
-    /** @param isUrgent whether the exchange waits for the witness, which is then asked at each tick */
+    /** @param isUrgent whether the exchange or a failover depends on the witness, which is then asked at each tick */
     void tick(boolean isUrgent) {
         ticksInExchange += isUrgent ? 1 : 0;
         if (isUsed() && (--ticksToPoll <= 0 || isUrgent)) {
