@@ -54,11 +54,6 @@ public final class TotemParameters {
         return new TotemParameters(key -> key.reload() == ReloadBehavior.AT_ONCE ? configured.integer(key) : get(key));
     }
 
-    /** Returns a copy in which one key has a different value, given in the key's unit. */
-    public TotemParameters with(ConfigKey changed, int value) {
-        return new TotemParameters(key -> key.position() == changed.position() ? value : get(key));
-    }
-
     /**
      * Returns the value in the key's unit, limited to the range of an int.
      *

@@ -8,7 +8,7 @@ package org.quorate.ha;
  * @param counter grows with each write within a term
  */
 public record StatusVersion(long term, long counter) {
-    /** The version of a missing file, and of one that Proxmox's master or an earlier release has written. */
+    /** The version of a missing file, and of one that Proxmox's master has written. */
     public static final StatusVersion NONE = new StatusVersion(0, 0);
 
     public boolean isNone() {

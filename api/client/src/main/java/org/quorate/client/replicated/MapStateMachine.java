@@ -176,9 +176,7 @@ final class MapStateMachine implements ReplicatedStateMachine {
         ConfirmedMapEntries.difference(entries, other).forEach(this::set);
         isReplaced = true;
 
-        // A member of an older version does not send what is confirmed. Its entries become visible immediately only on
-        // a member that has not seen anything yet.
-        FencingToken version = in.available() > 0 ? ReplicaMessage.readToken(in) : FencingToken.NONE;
+        FencingToken version = ReplicaMessage.readToken(in);
         Map<String, byte[]> shown = new TreeMap<>(entries);
         while (in.available() > 0) {
             String key = new String(readBytes(in), UTF_8);

@@ -18,6 +18,6 @@ public interface EvictableGroupListener extends GroupListener {
      */
     void onJoining(Runnable leave);
 
-    /** Signals, before the first membership change, that the daemon evicts. corosync and older releases do not. */
+    /** Signals, before the first membership change, that the daemon evicts. corosync does not. */
     void onEvictionEnabled();
 }

@@ -7,16 +7,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.client.FencingToken;
 import org.quorate.client.Member;
 
 class MapStateMachineTest {
-    /** A snapshot of the entry "a" = 1, as written by older members, which do not send what is confirmed. */
-    private static final byte[] OLD_SNAPSHOT = HexFormat.of().parseHex("00000001" + "0000000161" + "0000000101");
-
     private final MapStateMachine machine = new MapStateMachine((key, value) -> {});
 
     private static FencingToken version(int epoch) {
@@ -38,13 +34,6 @@ class MapStateMachineTest {
 
     private void read(byte[] snapshot) throws IOException {
         machine.read(new DataInputStream(new ByteArrayInputStream(snapshot)));
-    }
-
-    @Test
-    void snapshotsOfOlderMembersAreReadAndBeginThoseOfNewOnes() throws IOException {
-        read(OLD_SNAPSHOT);
-        assertThat(machine.get("a")).containsExactly(1);
-        assertThat(snapshot(machine)).startsWith(OLD_SNAPSHOT);
     }
 
     @Test

@@ -8,7 +8,7 @@ import org.quorate.base.wire.Endian;
 
 /**
  * A message in the DCDB group that only Quorate understands (spec 60 §4.9). It is sent as a state message with an epoch
- * that no exchange has, so pmxcfs and earlier releases drop it silently. The real epoch is the first part of the body.
+ * that no exchange has, so Proxmox's pmxcfs drops it silently. The real epoch is the first part of the body.
  *
  * @param type one of the constants, or a type from a later release
  * @param epoch the epoch of the exchange to which the message belongs

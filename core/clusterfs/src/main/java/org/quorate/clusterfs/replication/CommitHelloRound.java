@@ -54,7 +54,7 @@ final class CommitHelloRound {
         hellos.put(sender, hello);
         // With lowered votes the operator has declared the other nodes dead, so waiting for them would defeat the
         // command.
-        if (hellos.size() == members.size() && announced().compareTo(WriteAuthority.FORCED) > 0) {
+        if (hasAllHellos() && announced().compareTo(WriteAuthority.FORCED) > 0) {
             newerFilesOn = staleFiles().awaited(reach(), announced() == WriteAuthority.MAJORITY);
         }
         return isComplete();
@@ -75,6 +75,10 @@ final class CommitHelloRound {
 
     private boolean isAwaited(CpgProcessId sender) {
         return members.contains(sender) && !hellos.containsKey(sender) && !others.containsKey(sender);
+    }
+
+    private boolean hasAllHellos() {
+        return hellos.size() == members.size();
     }
 
     private boolean isComplete() {
@@ -142,9 +146,7 @@ final class CommitHelloRound {
     /** Returns the ID of the witness that all members promise to use; 0 if there is none. */
     long witness() {
         Set<Long> named = hellos.values().stream().map(CommitHello::witness).collect(Collectors.toSet());
-        return hellos.size() == members.size() && named.size() == 1
-                ? named.iterator().next()
-                : 0;
+        return hasAllHellos() && named.size() == 1 ? named.iterator().next() : 0;
     }
 
     /** Returns the nodes whose disks show a witness that this term does not use. */

@@ -82,7 +82,7 @@ public final class LastTermTable {
     }
 
     /**
-     * A wrong witness is dropped with the promise already, because a peer of an earlier release may adopt the term first, and go
+     * A wrong witness is dropped with the promise already, because a peer without a witness may adopt the term first, and go
      * on without telling qnetd. After an override, what qnetd has recorded must no longer hold this node back.
      */
     private static LastTerm.Witness witnessIn(TermState state, TermEvent.Promised term) {

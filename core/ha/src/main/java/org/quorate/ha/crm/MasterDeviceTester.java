@@ -17,8 +17,7 @@ import org.quorate.ha.status.ManagerStatus;
 
 /**
  * Tests those of the master's own fence devices that the master cannot reach, which is usual for a BMC that shares a network port with its
- * machine. Otherwise nobody could fence that master. The first other node does this, and reports with a CRM command. A master of an
- * earlier release records no failed test, and so never gets that command.
+ * machine. Otherwise nobody could fence that master. The first other node does this, and reports with a CRM command.
  */
 final class MasterDeviceTester {
     private static final String COMMAND = "fence-device-state ";

@@ -104,7 +104,7 @@ final class StatusRebuild {
     }
 
     /**
-     * The LRMs of Proxmox VE and of earlier releases never answer, so the rebuild would never end. Only a file that was written after the
+     * The LRM of Proxmox VE never answers, so the rebuild would never end. Only a file that was written after the
      * request shows such an LRM. An earlier one may be a backup from before the node's upgrade.
      */
     private boolean cannotAnswer(Round round, String node) {

@@ -11,7 +11,7 @@ import org.quorate.ha.config.FenceTopology;
 
 /** The results of the tests of fence devices. They are part of manager_status, because a new master cannot test a lost node's devices. */
 public final class FenceDeviceStates {
-    /** Earlier releases know only this member, and take each device in it for working. */
+    /** The member for the devices that work. */
     private static final String TESTED = "tested_devices";
 
     private static final String OTHERS = "other_devices";

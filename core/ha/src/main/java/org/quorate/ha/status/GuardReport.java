@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param probes for the uid of each entry that is being probed, whether its unit runs here; the unit is blocked on this node
  * @param boot the id of the node's present boot, or empty
  * @param lease null unless the node has a guard that takes part in leases
- * @param observation null if an earlier release wrote the report
+ * @param observation null in an old file
  */
 public record GuardReport(
         GuardState state,
@@ -23,7 +23,7 @@ public record GuardReport(
         String boot,
         @Nullable LeaseReport lease,
         @Nullable NodeObservation observation) {
-    /** Creates a report as earlier releases write it. */
+    /** Creates a report without an observation. */
     public GuardReport(
             GuardState state,
             boolean hasWatchdog,

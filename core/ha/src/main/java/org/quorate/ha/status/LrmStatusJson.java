@@ -9,10 +9,7 @@ import java.util.TreeSet;
 
 /** Converts lrm_status from and to its JSON (spec 75 §2.3). */
 public final class LrmStatusJson {
-    /**
-     * The master of an earlier release waits for an extension only in a cluster with a QDevice. With this suffix it takes the votes for
-     * other ones than its own, and so takes nothing over.
-     */
+    /** Version 3 of the file has this after the votes during an extension, unless they include a QDevice. It is ignored. */
     private static final String EXTENDED = "+0";
 
     private LrmStatusJson() {}

@@ -159,7 +159,7 @@ public final class ConfigurationReader {
         unrecordedTerm = 0;
     }
 
-    /** The masters of Proxmox and of earlier releases keep no copies, so after one of them has run, the copies may be months old. */
+    /** Proxmox's master keeps no copies, so after it has run, the copies may be months old. */
     private boolean hasCurrentCopies() {
         // A master writes its term before its status, so they are read in the opposite order.
         ManagerStatus present = status();

@@ -97,10 +97,6 @@ final class SimulatedGuardProcess {
         long turn = ++turns;
         long now = machine.guardMillis();
         long next = running.tick(now);
-        if (!running.usesDevice()) {
-            feed = OptionalInt.empty();
-            device.disarm();
-        }
         OptionalInt due = running.dueFeed(now);
         // A guard also declines if it has just fed the device, which leaves that decision the last one.
         if (due.isPresent() || running.phase() == GuardStatus.Phase.CONTAINING) {

@@ -3,8 +3,8 @@ package org.quorate.agent.dashboard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaGuardFacts;
 import org.quorate.diagnosis.fact.HaLeaseFacts;
@@ -28,7 +28,6 @@ import org.quorate.ha.status.ServiceState;
  * @param summary sentences about the master and about fencing
  * @param unlisted the number of services that are not in {@code services}
  * @param eventsComplete whether every node has reported its HA events
- * @param rules {@code null} if they are unknown
  */
 record HaPanel(
         List<Status> summary,
@@ -36,7 +35,7 @@ record HaPanel(
         int unlisted,
         boolean eventsComplete,
         List<NodeRow> nodes,
-        @Nullable List<RuleRow> rules,
+        List<RuleRow> rules,
         boolean disarmed) {
     /** A text with its mark. */
     record Status(StatusLevel level, String text) {
@@ -78,7 +77,7 @@ record HaPanel(
         HaClusterState state = ha.state();
         Map<String, List<ServiceEvent>> events = ServiceEvent.byService(ha.cluster(), verdict);
         Map<String, String> outlooks = StartForecast.of(ha.cluster());
-        List<HaRuleFacts> rules = state.rules();
+        List<HaRuleFacts> rules = Objects.requireNonNullElse(state.rules(), List.of());
         return new HaPanel(
                 summary(ha).stream().map(line -> line.within(verdict)).toList(),
                 state.services().stream()
@@ -106,9 +105,7 @@ record HaPanel(
                                 node.maintenance(),
                                 needsProof(ha, node)))
                         .toList(),
-                rules == null
-                        ? null
-                        : rules.stream().map(rule -> RuleRow.of(rule, verdict)).toList(),
+                rules.stream().map(rule -> RuleRow.of(rule, verdict)).toList(),
                 state.isDisarmed());
     }
 

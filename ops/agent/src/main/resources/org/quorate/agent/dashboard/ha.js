@@ -100,10 +100,10 @@ function nodeCard({name, state, watchdog, services, maintenance}, loss) {
 }
 
 export function rules({ha: panel}) {
-  const rows = panel?.rules;
-  if (!rows) {
-    return panel && hint('Unknown: the HA state comes from a node with an earlier release.');
+  if (!panel) {
+    return panel;
   }
+  const rows = panel.rules;
   return rows.length === 0 ? hint('There are no affinity rules.') : table('HA rules', ['Rule', 'Services', 'Placement', 'State'],
     rows.map(rule => [[rule.id, html('small', {}, rule.comment)], rule.services, rule.effect, marked(rule.state)]));
 }

@@ -59,7 +59,7 @@ form.addEventListener('submit', async event => {
 });
 
 byId('logout').addEventListener('click', () => {
-  // The service also accepts the cookie of pveproxy, and that of an earlier release of this page.
+  // The service also accepts the cookie of pveproxy.
   document.cookie = 'PVEAuthCookie=; max-age=0; path=/; Secure; SameSite=Strict';
   sessionStorage.removeItem(TICKET);
   sessionStorage.removeItem(TOKEN);

@@ -121,7 +121,7 @@ final class ExampleNodeFacts {
                         40_960,
                         512,
                         0))
-                .device(hasDevice ? new QdeviceFacts("qnetd", 5403, "", NOW_MS) : null)
+                .device(hasDevice ? new QdeviceFacts("qnetd", 5403, "", NOW_MS, null, false, false, List.of()) : null)
                 .events(events)
                 .ha(ha)
                 .unknown(unknown)

@@ -6,7 +6,7 @@ package org.quorate.diagnosis.fact;
  * @param mount its mount point
  * @param syncMs how long it took to write and sync a small file, or how long the probe waited before it timed out; -1
  *     if this was not tried
- * @param totalInodes 0 if the file system has no such limit, and from an older release
+ * @param totalInodes 0 if the file system has no such limit, and in an old report archive
  * @param writeError why the directory or a file in it cannot be written; empty if it can, or if this was not tried
  */
 public record DiskFacts(

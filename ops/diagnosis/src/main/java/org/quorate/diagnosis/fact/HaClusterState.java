@@ -27,7 +27,7 @@ import org.quorate.ha.status.ServiceState;
  * @param services at most {@link #MAX_SERVICES} services: those in trouble first, and otherwise sorted by id
  * @param problems the files that cannot be read, and the sections and rules that the manager ignores
  * @param leases {@code null} if no node has announced a guard, and from a release without leases
- * @param rules at most {@link #MAX_SERVICES} rules; {@code null} from an earlier release
+ * @param rules at most {@link #MAX_SERVICES} rules; {@code null} in an old report archive
  * @param notUnderstood the commands, options and states that the master has not understood within the last day, oldest first
  */
 public record HaClusterState(
@@ -171,7 +171,7 @@ public record HaClusterState(
      * @param requested {@code started}, {@code stopped}, {@code disabled} or {@code ignored}
      * @param running whether the LRM has reported that it runs
      * @param target the node to which it is moving; empty if it is not
-     * @param details {@code null} from an earlier release
+     * @param details {@code null} in an old report archive
      */
     public record Service(
             String id,
@@ -190,7 +190,7 @@ public record HaClusterState(
                         Stream.of(ServiceState.values()).map(ServiceState::word))
                 .toList();
 
-        /** Creates a service as an earlier release reports it. */
+        /** Creates a service without details. */
         public Service(String id, String node, String state, String requested, boolean running, String target) {
             this(id, node, state, requested, running, target, null);
         }

@@ -14,8 +14,8 @@ import org.quorate.ha.spi.HaEvent;
  * @param state the HA files in this node's /etc/pve; {@code null} if no service is configured or the mount cannot be read
  * @param watchdogProblem why this node cannot use a watchdog; empty if it can, without a state, and in a local cluster
  * @param events the most recent events of this node's HA daemons, oldest first
- * @param devices {@code null} without a state, and from an earlier release
- * @param local {@code null} without a state, in a local cluster, and from an earlier release
+ * @param devices {@code null} without a state, and in an old report archive
+ * @param local {@code null} without a state, in a local cluster, and in an old report archive
  */
 public record HaFacts(
         @Nullable HaClusterState state,
@@ -34,8 +34,8 @@ public record HaFacts(
      * @param atMs the time by that node's clock, in ms since the epoch
      * @param kind the stable name of the event's type; a later release may use further names
      * @param level {@code info}, {@code warning} or {@code error}
-     * @param service the id of the service concerned; empty if there is none, and from an earlier release
-     * @param node the node concerned, and for a move the target; empty for an event of the guard, and from an earlier release
+     * @param service the id of the service concerned; empty if there is none, and in an old report archive
+     * @param node the node concerned, and for a move the target; empty for an event of the guard, and in an old report archive
      */
     public record Event(long atMs, String kind, String level, String text, String service, String node) {
         /** The watchdog has reset the node, or probably has. The event has the time of the next start. */

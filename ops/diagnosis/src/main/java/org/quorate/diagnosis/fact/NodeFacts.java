@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  * @param pveCluster the version of Proxmox's package pve-cluster; empty if it is not installed
  * @param newerPackages the packages of Proxmox VE that are newer than the node's release of Quorate
  * @param ha {@code null} on a node without HA services and HA events, and from a release without the HA manager
- * @param network {@code null} for a local cluster, and from an older release; the same holds for {@code services} and
+ * @param network {@code null} for a local cluster, and in an old report archive; the same holds for {@code services} and
  *     {@code identity}
  * @param qnetd {@code null} on a machine that is no qnetd server
- * @param preflight {@code null} without HA services or quorum, and from an older release
+ * @param preflight {@code null} without HA services or quorum, and in an old report archive
  * @param acknowledged the warnings that were acknowledged on this node
  * @param unknown what could not be determined, with the reason. The keys must not change: nodes of other
  *     releases match them, and they are the values of a metric label.

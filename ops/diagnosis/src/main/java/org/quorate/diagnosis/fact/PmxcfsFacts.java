@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param databaseBytes the size of config.db; -1 if it is unknown
  * @param journalBytes the size of the write-ahead log; 0 with the pmxcfs of Proxmox VE, -1 if it is unknown
  * @param keptTrees how many trees that lost a merge are stored next to config.db; null from a release that keeps none
- * @param view {@code null} from an older release, and if the mount does not answer
+ * @param view {@code null} in an old report archive, and if the mount does not answer
  * @param replication {@code null} unless root has asked a pmxcfs of this release or a later one
- * @param trust {@code null} from an older release, in a local cluster, and unless root has read the mount
- * @param rolling {@code null} without a rolling operation, from an older release, and unless root has read the mount
+ * @param trust {@code null} in an old report archive, in a local cluster, and unless root has read the mount
+ * @param rolling {@code null} without a rolling operation, in an old report archive, and unless root has read the mount
  */
 public record PmxcfsFacts(
         String mount,

@@ -36,14 +36,6 @@ public record PreflightFacts(
         return facts != null ? facts.superseded : node.hasTimedOut(NodeFacts.PREFLIGHT);
     }
 
-    /** Returns whether a node has no such facts only because its release does not collect them. */
-    public static boolean areUnsupportedBy(NodeFacts node) {
-        return node.preflight() == null
-                && node.isTreeWritable()
-                && node.haState().isPresent()
-                && !node.unknown().containsKey(NodeFacts.PREFLIGHT);
-    }
-
     /**
      * Where a service goes if its node is lost.
      *
@@ -61,7 +53,7 @@ public record PreflightFacts(
      * @param paths the paths that its definition names, which are compared with those on its present node
      * @param components the units and Docker images that it uses here, or would use
      * @param userIds the ids of the users who own its data on shared storage, by name
-     * @param dataDirectories where its databases keep their data, by their names; empty from an older release
+     * @param dataDirectories where its databases keep their data, by their names; empty in an old report archive
      * @param ports the ports on which it listens, or is configured to; on a standby also those of its socket units
      * @param memoryKib the memory that it uses, or is configured to; 0 if that is not known
      * @param memoryLimitKib its {@code MemoryMax=}; 0 if it has none

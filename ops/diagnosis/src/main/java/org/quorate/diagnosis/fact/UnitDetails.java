@@ -41,7 +41,7 @@ public record UnitDetails(
      * The problem that one of Quorate's daemons has published.
      *
      * @param code one of those of {@code ServiceProblem}, or that of a newer release
-     * @param subcode tells apart problems that share a code; empty for most problems, and from an older release
+     * @param subcode tells apart problems that share a code; empty for most problems, and in an old report archive
      * @param hasExited whether the process that published it is gone
      */
     public record Problem(String code, String subcode, String text, long ageMs, boolean hasExited) {

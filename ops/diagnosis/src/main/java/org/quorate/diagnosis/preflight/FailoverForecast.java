@@ -355,10 +355,7 @@ final class FailoverForecast {
                 ? ha.cluster().answer(ha.id(node)).map(NodeQueryResult::failure).orElse("it is not in the node list")
                 : Optional.ofNullable(facts.unknown().get(NodeFacts.PREFLIGHT))
                         .map(UnknownReason::text)
-                        .orElse(
-                                PreflightFacts.areUnsupportedBy(facts)
-                                        ? "its release " + facts.version() + " cannot do that"
-                                        : "it has not read the current HA files");
+                        .orElse("it has not read the current HA files");
         return new Obstacle(Obstacle.Kind.UNKNOWN, node, node + " has not inspected the service: " + reason);
     }
 }

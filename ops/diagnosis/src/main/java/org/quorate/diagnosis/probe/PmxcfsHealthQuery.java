@@ -27,7 +27,7 @@ final class PmxcfsHealthQuery {
 
     private PmxcfsHealthQuery() {}
 
-    /** Returns nothing if this user may not ask, or if the pmxcfs is Proxmox's or that of an older release. */
+    /** Returns nothing if this user may not ask, or if the pmxcfs is Proxmox's. */
     static Optional<Answer> ask(Path socket, ProbeDeadline deadline) throws IOException {
         if (!Files.isWritable(socket)) {
             return Optional.empty();

@@ -77,7 +77,7 @@ public record OffMarks(ManagedHost managedHost) {
 
     /**
      * Notes which marked nodes have left, and ends the marks of those that are back. Every node does so, because the one that returns may
-     * run an older release.
+     * run Proxmox's stack.
      */
     public void follow(OperatorConsole log) throws IOException {
         FileAccess files = managedHost.files();

@@ -359,7 +359,7 @@ public final class QdeviceSetup {
         etcPve.awaitWritable();
     }
 
-    /** A pmxcfs that never agrees is Proxmox's, or of an older release. */
+    /** A pmxcfs that never agrees is Proxmox's. */
     private boolean markQuorumForced() throws IOException {
         return managedHost.time().waitUntil(EXCHANGE_SECONDS, managedHost.pmxcfs()::markQuorumForced);
     }

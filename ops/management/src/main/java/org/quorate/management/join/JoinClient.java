@@ -102,8 +102,8 @@ public final class JoinClient {
         String host = joinToken == null || validatedParameters.has("hostname")
                 ? validatedParameters.text("hostname")
                 : joinToken.host();
-        String password = joinToken == null ? password(host) : joinToken.secret();
-        user = joinToken == null ? LoginTickets.ROOT : JoinToken.userOf(password);
+        String password = joinToken == null ? password(host) : "";
+        user = joinToken == null ? LoginTickets.ROOT : JoinToken.userOf(joinToken.secret());
         operator.print("Establishing API connection with host '" + host + "'");
         PeerApi peer;
         try {

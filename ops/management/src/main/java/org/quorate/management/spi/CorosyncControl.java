@@ -38,7 +38,7 @@ public interface CorosyncControl {
         return number("totem.config_version").orElse(0L);
     }
 
-    /** Returns whether it has loaded {@code totem.secondary_keyfile}, which the C implementation and older releases ignore. */
+    /** Returns whether it has loaded {@code totem.secondary_keyfile}, which the C implementation ignores. */
     boolean hasSecondaryKey() throws OperationException;
 
     /** Changes the votes of a node until the next reload. */

@@ -29,7 +29,7 @@ public interface PmxcfsControl {
         }
     }
 
-    /** Returns no obstacle and no ages if pmxcfs does not run, or is Proxmox's or that of an earlier release. */
+    /** Returns no obstacle and no ages if pmxcfs does not run, or is Proxmox's. */
     Freshness freshness();
 
     /** Prints the {@linkplain Freshness#warning warning} of a stale node. A command calls this before it reads the mount, which may hang. */
@@ -38,7 +38,7 @@ public interface PmxcfsControl {
     }
 
     /**
-     * Waits until all changes that this node has seen would survive a power loss. Proxmox's pmxcfs and earlier releases
+     * Waits until all changes that this node has seen would survive a power loss. Proxmox's pmxcfs
      * can promise that only for this node's disk.
      *
      * @throws IOException with the reason, if that fails or takes longer than the timeout

@@ -75,7 +75,7 @@ public final class ServiceErrorCheck extends HealthCheck {
             return "HA tries again by itself, or at once after 'quorate ha-manager cleanup " + word + "'.";
         }
         return "If the error remains, run 'quorate ha-manager cleanup " + word
-                + "'. With the master of Proxmox VE or of an earlier release, run 'quorate ha-manager set " + word
+                + "'. With the master of Proxmox VE, run 'quorate ha-manager set " + word
                 + " --state disabled', wait until the service is shown as disabled, and set the state to started.";
     }
 }

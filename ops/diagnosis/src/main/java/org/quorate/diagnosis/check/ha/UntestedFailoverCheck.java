@@ -2,12 +2,10 @@ package org.quorate.diagnosis.check.ha;
 
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaOverview;
-import org.quorate.diagnosis.fact.PreflightFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
-import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -20,7 +18,7 @@ public final class UntestedFailoverCheck extends HealthCheck {
     public UntestedFailoverCheck() {
         super("QR-HA-043", DoctorCheckStage.RISK, "It is not known whether an HA service can fail over", """
                 A test of what the service needs has no result. A file system may hang, or a daemon that the test
-                would ask is not running. A node with an earlier release tests nothing, which is a note.
+                would ask is not running.
                 """);
     }
 
@@ -31,16 +29,11 @@ public final class UntestedFailoverCheck extends HealthCheck {
 
     private static void report(PreflightFindings findings) {
         HaOverview ha = findings.ha();
-        Set<String> testing = new TreeSet<>();
-        Set<String> older = new TreeSet<>();
-        for (RespondingNode node : ha.cluster().proven().nodes()) {
-            PreflightFacts facts = node.facts().preflight();
-            if (facts != null && node.facts().haState().isPresent()) {
-                testing.add(node.name());
-            } else if (PreflightFacts.areUnsupportedBy(node.facts())) {
-                older.add(node.toString());
-            }
-        }
+        Set<String> testing = ha.cluster().proven().nodes().stream()
+                .filter(node -> node.facts().preflight() != null
+                        && node.facts().haState().isPresent())
+                .map(RespondingNode::name)
+                .collect(Collectors.toSet());
         if (testing.isEmpty()) {
             return;
         }
@@ -55,12 +48,6 @@ public final class UntestedFailoverCheck extends HealthCheck {
                         "Remove what keeps the test from its result.");
             }
         });
-        if (!older.isEmpty()) {
-            findings.exam()
-                    .report(Severity.NOTE, 0, "the HA services are not tested on " + TextFormatting.all(older))
-                    .because("an earlier release runs there")
-                    .suggestFix("Finish the upgrade.");
-        }
         if (ha.state().serviceCount() > HaClusterState.MAX_SERVICES) {
             findings.exam()
                     .report(

@@ -58,7 +58,8 @@ class QnetdUnreachableCheckTest {
 
     @Test
     void anOlderReleaseCannotChooseTheHost() {
-        cluster.facts.all("/device", new QdeviceFacts("told", 5403, "Connection refused", 0));
+        cluster.facts.all(
+                "/device", new QdeviceFacts("told", 5403, "Connection refused", 0, null, false, false, List.of()));
         Finding finding = cluster.facts.first(new QnetdUnreachableCheck(), Severity.WARNING);
         assertThat(finding.headline()).contains("(qnetd) told is unreachable");
         assertThat(finding.command()).contains("root@10.77.0.9");

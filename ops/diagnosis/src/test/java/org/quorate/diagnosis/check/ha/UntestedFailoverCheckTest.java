@@ -23,10 +23,8 @@ class UntestedFailoverCheckTest {
     }
 
     @Test
-    void anEarlierReleaseIsANoteAndALateProbeLeavesTheStatusUnknown() {
+    void aLateProbeLeavesTheStatusUnknown() {
         FakeClusterFacts cluster = ready().set(2, "/preflight", null);
-        assertThat(cluster.first(new UntestedFailoverCheck(), Severity.NOTE).headline())
-                .contains("pvhp2");
         cluster.set(2, "/unknown", Map.of(NodeFacts.PREFLIGHT, UnknownReason.TIMED_OUT));
         assertThat(cluster.report().status()).isEqualTo(DoctorReport.Status.UNKNOWN);
     }
