@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.fact.NodeFacts;
 
 /** Tries each cell of the manual's table of who may do what. The cluster has two nodes, and the third machine is the outsider. */
 @Tag("soak")
@@ -134,7 +135,13 @@ class AccessTableTest extends BootedMachinesTestBase {
 
     /** Returns the cells of a row, in the order of the table's columns. */
     private List<Boolean> probe(Actor actor) {
-        String metrics = actor.curl(SITE + "/metrics");
+        // A starved node may give up on its own daemon. Such an answer lacks the quorum whatever the actor's rights
+        // are.
+        String metrics = Stream.generate(() -> actor.curl(SITE + "/metrics"))
+                .limit(20)
+                .filter(scrape -> !scrape.contains('"' + NodeFacts.RING + '"'))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("each scrape has lacked " + NodeFacts.RING));
         String pages = metrics + actor.curl(API + "/quorate/facts") + actor.curl(SITE + "/events | grep -m 1 ^data:");
         String doctor = actor.run("quorate doctor --cluster --timeout 60; quorate history");
         String requests = actor.curl(Stream.of(
