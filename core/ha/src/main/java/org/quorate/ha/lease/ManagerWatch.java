@@ -117,10 +117,11 @@ final class ManagerWatch {
      * @param since when the peers began to answer again
      */
     boolean isSurrenderPending(Set<String> alive, long since, long now) {
+        // The first peer to answer restores the lease. The others get a moment to say that their managers work.
         return progress != null
                 && progress.maySurrender()
                 && !isWorking(now)
-                && aloneAt <= since
+                && aloneAt <= since + LeaseTimes.FRESHNESS
                 && !alive.containsAll(progress.expected());
     }
 

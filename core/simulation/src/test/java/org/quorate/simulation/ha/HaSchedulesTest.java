@@ -58,6 +58,24 @@ final class HaSchedulesTest {
         enforce("seed " + seed + "\n" + Files.readString(FOLDER.resolve("soak/closed-port-between-survivors.scn")));
     }
 
+    /** One peer's answer restores the lease of node 3, which learns only later that the other peer's manager works too. */
+    @Test
+    void aSickNodeResumesNothingBecauseOnePeerAnswersLate() {
+        assertThat(HaScripts.notes("""
+                        ha leases
+                        service vm:100 on 3 on-isolation freeze
+                        service vm:101 on 3 on-isolation kill
+                        at 58s leave 3
+                        at 60s partition 1,2 | 3
+                        at 123s heal
+                        at 123s cut from 2 to 3
+                        at 124200ms heal
+                        duration 170s
+                        """))
+                .anyMatch(note -> note.contains("gives them up"))
+                .doesNotContain("resumes vm:100");
+    }
+
     /** The master would power off a node that cannot reset itself, if it took the wait for a surrender. */
     @Test
     void aNodeWhoseResumptionWaitsForItsManagerIsNotFenced() {
