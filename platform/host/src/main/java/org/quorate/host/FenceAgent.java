@@ -86,11 +86,10 @@ public final class FenceAgent {
     }
 
     private void requireNotSuspended() throws IOException {
-        if (FenceAgentSuitability.takesSuspendedForOff(name())
-                && !(name().equals("fence_virsh") && isDomainDestroyed())) {
+        if (!FenceAgentSuitability.isRightAboutOff(name()) && !(name().equals("fence_virsh") && isDomainDestroyed())) {
             throw new IOException(
-                    name() + " reports the VM as off, but would say the same of a suspended one, which can continue;"
-                            + " power the VM off at its hypervisor, discard any saved state, and run 'ha-manager confirm-off'");
+                    name() + " reports the machine as off, but may say the same of a suspended one, which can continue;"
+                            + " power the machine off, discard any saved state, and run 'ha-manager confirm-off'");
         }
     }
 
@@ -121,6 +120,9 @@ public final class FenceAgent {
      * @throws IOException unless the device has afterwards said that the node is off
      */
     public void switchOff() throws IOException {
+        // A site's own script does not say whether it has found the machine running.
+        boolean wasOn =
+                !FenceAgentSuitability.isRightAboutOff(name()) && run("status").status() == 0;
         Subprocess.ProcessResult result = run("off");
         if (result.status() != 0) {
             throw failure("off", result);
@@ -128,9 +130,9 @@ public final class FenceAgent {
         if (reportsOn()) {
             throw new IOException(name() + " reports that the node is still on");
         }
-        // An agent that finds a VM suspended does nothing, and prints "Already OFF". This line means that it has cut
-        // the power itself.
-        if (!new String(result.output(), UTF_8).contains("Success: Powered OFF")) {
+        // An agent that finds a VM suspended does nothing, and prints "Already OFF". It must have cut the power itself.
+        String output = new String(result.output(), UTF_8);
+        if (!output.contains("Success: Powered OFF") && (!wasOn || output.contains("Already OFF"))) {
             requireNotSuspended();
         }
     }

@@ -2,6 +2,7 @@ package org.quorate.host;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Recognizes fence agents whose "off" does not mean that the node has stopped. Each reason can follow "because". */
@@ -9,6 +10,12 @@ public final class FenceAgentSuitability {
     private static final String FABRIC =
             "it only cuts the node off from storage or a network and needs unfencing, while the"
                     + " node's services and addresses keep running";
+
+    /** Management controllers, blade chassis, power strips, and two clouds that report a suspension as such. */
+    private static final Pattern RIGHT_ABOUT_OFF = Pattern.compile(
+            "fence_(ipmilan(plus)?|redfish|idrac|drac5?|imm|rsa|rsb|alom"
+                    + "|ilo([2-5]|[3-5]?_ssh|_mp|_moonshot)?|bladecenter|ibmblade|hpblade|intelmodular|cisco_ucs|hds_cb"
+                    + "|apc(_snmp)?|eaton_(snmp|ssh)|tripplite_snmp|cyberpower_ssh|emerson|eps|ipdu|netio|raritan(_px3)?|wti|gce|openstack)");
 
     private FenceAgentSuitability() {}
 
@@ -25,9 +32,12 @@ public final class FenceAgentSuitability {
         };
     }
 
-    /** Returns whether the agent also says "off" for a VM that is suspended, saved or paused, and that can continue with its services. */
-    public static boolean takesSuspendedForOff(String agent) {
-        return agent.matches("fence_(virsh|vbox|vmware(_rest|_soap|_vcloud)?|ovm|skalar|nutanix_ahv)");
+    /**
+     * Returns whether the agent is known to say "off" only for a machine that has lost its memory. Many agents of hypervisors and clouds
+     * say the same of one that is suspended, hibernated or paused, and that can continue with its services.
+     */
+    public static boolean isRightAboutOff(String agent) {
+        return RIGHT_ABOUT_OFF.matcher(agent).matches();
     }
 
     /** Examines the output of the action {@code metadata}. A site's own script may have none, and is judged by its test alone. */

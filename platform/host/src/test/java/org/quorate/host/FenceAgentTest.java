@@ -49,7 +49,24 @@ class FenceAgentTest {
         FenceAgent running = agent("fence_vmware_rest", "running");
         assertThat(running.isOn()).isTrue();
         assertThatNoException().isThrownBy(running::switchOff);
-        assertThat(agent("fence_pve", "stopped").isOn()).isFalse();
+    }
+
+    @Test
+    void onlyAnAgentThatIsKnownToBeRightMayFindTheMachineOff() throws IOException {
+        for (String name : List.of("fence_pve", "fence_aws", "fence_of_the_site")) {
+            assertThatIOException().as(name).isThrownBy(agent(name, "stopped")::isOn);
+            assertThatIOException().as(name).isThrownBy(agent(name, "stopped")::switchOff);
+        }
+        assertThat(agent("fence_ipmilan", "stopped").isOn()).isFalse();
+        assertThatNoException().isThrownBy(agent("fence_ipmilan", "stopped")::switchOff);
+    }
+
+    @Test
+    void aScriptThatPrintsNothingHasCutThePowerIfTheMachineWasOn() throws IOException {
+        FenceAgent script = agent("fence_of_the_site", "running");
+        Files.writeString(directory.resolve("fence_of_the_site"), AGENT.replace("echo 'Success", ": 'Success"));
+        assertThatNoException().isThrownBy(script::switchOff);
+        assertThatIOException().isThrownBy(script::switchOff);
     }
 
     @Test

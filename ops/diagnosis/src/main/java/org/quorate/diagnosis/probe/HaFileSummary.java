@@ -367,7 +367,7 @@ final class HaFileSummary {
     List<String> unprovableOff() {
         return FenceTopology.byNode(configuration.read(SectionFormat.FENCE_DEVICES)).entrySet().stream()
                 .filter(node -> node.getValue().devices().stream()
-                        .allMatch(device -> FenceAgentSuitability.takesSuspendedForOff(device.agent())
+                        .allMatch(device -> !FenceAgentSuitability.isRightAboutOff(device.agent())
                                 && !device.agent().equals("fence_virsh")))
                 .map(Map.Entry::getKey)
                 .toList();
