@@ -39,6 +39,8 @@ public final class UnixSocket implements AutoCloseable {
     private static final MethodHandle RECV_NATIVE =
             Libc.function("recv", JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT);
     private static final MethodHandle RECVMSG = Libc.function("recvmsg", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT);
+    private static final MethodHandle IOCTL = Libc.variadic("ioctl", 2, JAVA_INT, JAVA_INT, JAVA_LONG, ADDRESS);
+    private static final long SIOCOUTQ = 0x5411;
     private static final int SCM_CREDENTIALS = 2;
     private static final int SO_SNDBUF = 7;
     private static final int SO_RCVBUF = 8;
@@ -207,6 +209,15 @@ public final class UnixSocket implements AutoCloseable {
             return result >= 0 ? (int) result : -state.errno();
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
+        }
+    }
+
+    /** Returns whether the peer has read all that was written, which it cannot before it has accepted the connection. */
+    public boolean isDrained() throws PosixException {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment unread = arena.allocate(JAVA_INT);
+            Syscall.check("SIOCOUTQ", (state, _) -> (int) IOCTL.invokeExact(state, fd, SIOCOUTQ, unread));
+            return unread.get(JAVA_INT, 0) == 0;
         }
     }
 

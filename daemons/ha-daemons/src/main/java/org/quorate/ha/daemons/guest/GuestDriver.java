@@ -49,6 +49,7 @@ public final class GuestDriver implements ResourceDriver {
     private final GuestIdentity identity;
     private final IdleQemus idleQemus;
     private final RestartBrakes brakes;
+    private final GuestAgent agent = new GuestAgent();
     private final IncomingMigrations arrivals = new IncomingMigrations();
     private final ProxmoxPerl perl;
     private final GuestProcesses processes;
@@ -136,11 +137,20 @@ public final class GuestDriver implements ResourceDriver {
 
     @Override
     public Optional<String> check(Resource resource) {
-        return asksAgent(resource)
-                ? GuestAgent.ping(
-                        processes.agentSocket(id(resource.sid())),
-                        Duration.ofSeconds(resource.options().checkSeconds()))
-                : Optional.empty();
+        String id = id(resource.sid());
+        try {
+            // A backup or a snapshot needs the agent itself, and no guest is restarted during one.
+            return !asksAgent(resource)
+                            || !GuestFiles.lockIn(files.read(resource.sid()).orElse(""))
+                                    .isEmpty()
+                            || processes.hasListedTask(id)
+                    ? Optional.empty()
+                    : agent.ping(
+                            processes.agentSocket(id),
+                            Duration.ofSeconds(resource.options().checkSeconds()));
+        } catch (IOException e) {
+            throw failure("check", resource.sid(), e);
+        }
     }
 
     @Override

@@ -10,7 +10,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import org.quorate.host.LxcContainers;
+import org.quorate.host.ProcStat;
 
 /** Finds the guests that have a process on this node, without starting Perl (spec 75 §11.2). */
 final class GuestProcesses {
@@ -37,6 +39,20 @@ final class GuestProcesses {
 
     GuestTasks tasks() throws IOException {
         return new GuestTasks(HostProcess.list(proc), readIfPresent(activeTasks));
+    }
+
+    /** Returns whether a task in Proxmox's list still runs, and may work on the guest. Unlike {@link #tasks}, this reads few files. */
+    boolean hasListedTask(String id) throws IOException {
+        for (MatchResult upid :
+                GuestTasks.LISTED.matcher(readIfPresent(activeTasks)).results().toList()) {
+            if (ProxmoxTask.parse(upid.group()).mayHold(id, "")
+                    && ProcStat.read(proc.resolve(Long.toString(Long.parseLong(upid.group(1), 16))))
+                            .filter(stat -> stat.startTicks() == Long.parseLong(upid.group(2), 16) && !stat.hasExited())
+                            .isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the process that the VM's pid file names, if it has this file as its own pid file. */

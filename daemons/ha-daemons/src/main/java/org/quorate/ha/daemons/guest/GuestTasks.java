@@ -14,7 +14,9 @@ import java.util.regex.Pattern;
 /** A snapshot of the processes that act on guests from outside of their cgroups: Proxmox's tasks, and both ends of a replication. */
 final class GuestTasks {
     private static final String TITLE = "task UPID:";
-    private static final Pattern LISTED = Pattern.compile("UPID:[^:]+:(\\p{XDigit}{1,15}):(\\p{XDigit}{1,15}):\\S*");
+
+    /** A line of the list of tasks. The groups are the id of its process and that process's start time. */
+    static final Pattern LISTED = Pattern.compile("UPID:[^:]+:(\\p{XDigit}{1,15}):(\\p{XDigit}{1,15}):\\S*");
 
     /** The commands of a replication. The group is the id of the guest, from the name of a volume or of a job. */
     private static final List<Pattern> RECEIVERS = List.of(

@@ -29,6 +29,7 @@ import org.quorate.ha.daemons.linux.LinuxMountPoint;
 import org.quorate.ha.spi.GuestActivity;
 import org.quorate.ha.store.PveMount;
 import org.quorate.ha.store.PveStore;
+import org.quorate.host.ProcStat;
 import org.quorate.posix.process.UnixAccounts;
 
 /** Runs the real script against modules that stand in for Proxmox's, with real processes. */
@@ -617,15 +618,49 @@ class GuestDriverTest {
     void onlyTheAnswerToThisPingCountsAndAVmWithoutAnAgentIsNotJudged() throws IOException {
         qemu("", "");
         assertFails(() -> driver.check(checked(VM, "agent")), "enable the guest agent");
-        helper("agent", """
+        agent("""
+                my $client = $server->accept; my ($old) = <$client> =~ /(\\d+)/; print $client qq({"return": ${old}0}\\n);
+                select undef, undef, undef, 0.05 until -e 'go';
+                print $client 'x' x 9000, qq(\\xff{"return": $old}\\n); <$client>;
+                while (my $next = $server->accept) { my ($id) = <$next> =~ /(\\d+)/; print $next qq({"return": $id}\\n) }""");
+        GuestAgent agent = new GuestAgent();
+        assertThat(agent.ping(processes.agentSocket(ID), Duration.ofSeconds(2))).isPresent();
+        Files.createFile(root.resolve("go"));
+        assertThat(agent.ping(processes.agentSocket(ID), Duration.ofMinutes(1))).isEmpty();
+    }
+
+    /** Runs a script that has the agent's socket in {@code $server}. */
+    private Process agent(String script) throws IOException {
+        return helper("agent", """
                 use IO::Socket::UNIX; $SIG{PIPE} = 'IGNORE';
                 my $server = IO::Socket::UNIX->new(Local => 'run/qemu-server/%s.qga', Listen => 5) or die; print $/;
-                my $late = $server->accept; my ($old) = <$late> =~ /(\\d+)/; print $late qq({"return": ${old}0}\\n);
-                my $next = $server->accept; my ($id) = <$next> =~ /(\\d+)/;
-                print $next 'x' x 9000, qq({"return": $old}\\n\\xff{"return": $id}\\n); sleep 60""".formatted(ID));
+                """.formatted(ID) + script);
+    }
+
+    /** QEMU accepts no connection while Proxmox VE holds one for a freeze, and later passes on all that the next one has sent. */
+    @Test
+    void aPingThatIsGivenUpLeavesNoRequestForTheGuest() throws IOException {
+        qemu("", "");
+        Process qemu = agent("<STDIN>; my $client = $server->accept; print '[', <$client>, ']'");
         assertThat(driver.check(checked(VM, "agent"))).isPresent();
-        assertThat(GuestAgent.ping(processes.agentSocket(ID), Duration.ofMinutes(1)))
-                .isEmpty();
+        // The second ping ends after the first one has closed its connection.
+        assertThat(driver.check(checked(VM, "agent"))).isPresent();
+        qemu.getOutputStream().close();
+        assertThat(qemu.getInputStream()).hasContent("[ ]");
+    }
+
+    @Test
+    void aGuestWithALockOrATaskIsNotPinged() throws IOException {
+        qemu("", "lock: backup\n");
+        assertThat(driver.check(checked(VM, "agent"))).isEmpty();
+        configure(VM, "");
+        long pid = task("qmsnapshot").pid();
+        long ticks = ProcStat.read(Path.of("/proc/" + pid)).orElseThrow().startTicks();
+        Path list = Files.createDirectories(root.resolve("var/log/pve/tasks")).resolve("active");
+        Files.writeString(list, "UPID:a:%08X:%08X:1:qmsnapshot:%s:root@pam: 0\n".formatted(pid, ticks, ID));
+        assertThat(driver.check(checked(VM, "agent"))).isEmpty();
+        Files.writeString(list, "UPID:a:%08X:%08X:1:qmsnapshot:%s:root@pam: 0\n".formatted(pid, ticks + 1, ID));
+        assertFails(() -> driver.check(checked(VM, "agent")), "enable the guest agent");
     }
 
     @Test
