@@ -231,6 +231,11 @@ public final class HaDrain {
         return services(entry -> entry.state.isActive() && node.equals(entry.maintenanceNode));
     }
 
+    /** Has these services no longer count as displaced. The master remembers their former node however long ago they left it. */
+    public void leaveWhereTheyAre(List<String> sids) {
+        sids.forEach(sid -> snapshot.entry(sid).ifPresent(entry -> entry.maintenanceNode = null));
+    }
+
     /**
      * Returns one service of each group that is still away from the node. Services with a positive affinity or a start
      * order hold each other where they are, so the master moves them back only on a command. A group stays away if

@@ -59,13 +59,10 @@ record CephNode(ManagedHost host) {
     /** Returns why these daemons must not stop together. */
     List<String> refusalsToStop(List<String> daemons) throws IOException {
         List<String> refusals = new ArrayList<>();
-        for (String type : List.of("osd", "mon")) {
+        for (String type : List.of("osd", "mon", "mds")) {
             refusalToStop(type, ids(daemons, type)).ifPresent(refusals::add);
         }
-        List<String> servers = ids(daemons, "mds");
-        if (!servers.isEmpty() && isOnlyMetadataServer(query("status").path("fsmap"), servers)) {
-            refusals.add("Ceph has no standby on another node for the metadata server, so CephFS would stall");
-        }
+
         return refusals;
     }
 
@@ -80,22 +77,18 @@ record CephNode(ManagedHost host) {
                         + complaint(result));
     }
 
-    /** The map names the servers that have a rank, and only counts the plain standbys. */
-    private static boolean isOnlyMetadataServer(JsonNode map, List<String> own) {
-        List<JsonNode> ranked = map.path("by_rank").valueStream().toList();
-        List<JsonNode> here = ranked.stream()
-                .filter(server -> own.contains(server.path("name").asText()))
+    /** Returns the metadata servers that the monitors know and hear from, with or without a rank. */
+    private List<String> metadataServers() throws IOException {
+        JsonNode map = query("fs", "dump");
+        return Stream.concat(
+                        map.path("standbys").valueStream(),
+                        map.path("filesystems")
+                                .valueStream()
+                                .flatMap(system ->
+                                        system.path("mdsmap").path("info").valueStream()))
+                .filter(server -> !server.has("laggy_since"))
+                .map(server -> server.path("name").asText())
                 .toList();
-        long standbysElsewhere = map.path("up:standby").asInt()
-                - (own.size() - here.size())
-                + ranked.stream()
-                        .filter(server -> !here.contains(server) && isFollower(server))
-                        .count();
-        return here.stream().filter(server -> !isFollower(server)).count() > Math.max(0, standbysElsewhere);
-    }
-
-    private static boolean isFollower(JsonNode server) {
-        return server.path("status").asText().equals("up:standby-replay");
     }
 
     /** Returns what is missing until these daemons of this node are back, and all data has all its copies. {@code noout} does not count. */
@@ -111,9 +104,17 @@ record CephNode(ManagedHost host) {
         ids(daemons, "mon").stream()
                 .filter(name -> !quorum.contains(name) || !running.contains("mon." + name))
                 .forEach(name -> absent.add("Ceph's mon." + name + " is not in the monitors' quorum"));
-        ids(daemons, "mds").stream()
-                .filter(name -> !running.contains("mds." + name))
-                .forEach(name -> absent.add("Ceph's mds." + name + " does not run"));
+        if (!ids(daemons, "mds").isEmpty()) {
+            List<String> known = metadataServers();
+            ids(daemons, "mds").stream()
+                    .filter(name -> !known.contains(name) || !running.contains("mds." + name))
+                    .forEach(name ->
+                            absent.add("Ceph's mds." + name + " does not run, or has not reported to the monitors"));
+            // A server that replays its journal serves no client yet, and is no standby for the next node's.
+            if (status.path("health").path("checks").has("FS_DEGRADED")) {
+                degraded.add("a file system of Ceph is degraded; see 'ceph fs status'");
+            }
+        }
         // Only an OSD holds data.
         if (ids(daemons, "osd").isEmpty()) {
             return new Health(absent, degraded);

@@ -75,6 +75,10 @@ final class MaintenanceSteps {
         if (held.isPresent()) {
             return held.get();
         }
+        if (!state.position().ownsMaintenance() && !state.details().leftAway().containsKey(node)) {
+            // This comes before the first move, and stays if a failed drain is repeated.
+            state = state.with(state.details().withLeftAway(node, ha.displacedFrom(node)));
+        }
         if (!state.position().ownsMaintenance()) {
             NodeActivity activity = NodeActivity.of(host, node);
             return checks.effects().movesServices(node, activity, ha)
@@ -124,6 +128,7 @@ final class MaintenanceSteps {
         if (ha == null) {
             return state.advanced(host.time().millis());
         }
+        ha.leaveWhereTheyAre(state.details().leftAwayFrom(node));
         if (!ha.isMaintenanceRequested(node) || ha.hasQueuedCommands()) {
             List<String> failures =
                     new ArrayList<>(new FailedMoves(host).since(state.position().sinceMs(), ha, _ -> true));

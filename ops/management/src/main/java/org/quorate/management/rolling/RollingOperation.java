@@ -128,6 +128,10 @@ public final class RollingOperation {
                             host.time().millis())
                     .owningMaintenance(inheritsMaintenance(preview.plan));
             Optional<RollingState> former = file.read();
+            if (former.isPresent() && state.position().ownsMaintenance()) {
+                state = state.with(state.details()
+                        .withLeftAway(state.node(), former.get().details().leftAwayFrom(state.node())));
+            }
             former.map(ended -> ended.details().turn().noout())
                     .filter(osds -> !osds.isEmpty())
                     .ifPresent(osds ->

@@ -12,6 +12,7 @@ import org.quorate.management.ha.HaDrain;
 import org.quorate.management.host.GuestConfig;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.rolling.state.RollingDetails;
+import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.rolling.state.RollingPlan;
 import org.quorate.management.rolling.state.RollingState;
 import org.quorate.management.rolling.state.RollingState.Status;
@@ -53,8 +54,11 @@ record TurnEffects(ManagedHost host, RollingPlan plan, RollingDetails details) {
                                         ? ", and again to return"
                                         : ", and again in the turn of each later node that has it"));
             }
-            // The end of a maintenance also recalls a group that an earlier maintenance has left away.
-            if (endsMaintenance || (drains && !ha.isMaintenanceRequested(node))) {
+            // The turn also recalls what an aborted operation has moved away.
+            if (endsMaintenance) {
+                new RollingFile(host)
+                        .read()
+                        .ifPresent(state -> ha.leaveWhereTheyAre(state.details().leftAwayFrom(node)));
                 ha.displacedFrom(node).stream()
                         .filter(sid -> ha.returns(sid) && !leaving.contains(sid))
                         .forEach(sid -> addMove(all, sid, "to return to " + node));

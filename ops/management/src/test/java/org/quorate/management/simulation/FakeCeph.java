@@ -26,7 +26,10 @@ final class FakeCeph {
     /** The type of daemon that Ceph cannot spare even while it is healthy, or empty. */
     String indispensable = "";
 
-    ObjectNode fsmap = ApiJson.object();
+    /** The answer to {@code fs dump}. */
+    final ObjectNode fsmap = ApiJson.object();
+
+    boolean isFileSystemDegraded;
 
     private final FakeCluster cluster;
     private boolean isInstalled;
@@ -71,13 +74,13 @@ final class FakeCeph {
 
     Subprocess.ProcessResult run(List<String> words) {
         List<String> arguments = words.subList(2, words.size());
-        ObjectNode json = ApiJson.object();
+        ObjectNode json = words.getFirst().equals("fs") ? fsmap.deepCopy() : ApiJson.object();
         switch (words.get(1)) {
             case "--format" -> {
                 cluster.nodes.forEach(
                         node -> json.withArrayProperty("quorum_names").add(node.label));
                 json.putObject("mgrmap").put("available", true);
-                json.set("fsmap", fsmap);
+                json.withObject("/health/checks").putObject(isFileSystemDegraded ? "FS_DEGRADED" : "OSD_FLAGS");
                 json.putObject("pgmap")
                         .putArray("pgs_by_state")
                         .addObject()

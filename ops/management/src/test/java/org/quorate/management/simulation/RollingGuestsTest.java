@@ -305,7 +305,7 @@ class RollingGuestsTest extends RollingTestBase {
     }
 
     @Test
-    void thePlanListsAGroupThatAnEarlierMaintenanceHasLeftAway() {
+    void aGroupThatAnEarlierMaintenanceHasLeftAwayStaysThere() {
         onlyService("vm:104", "cores: 1");
         for (String sid : List.of("ct:301", "ct:302")) {
             change(status -> status.services.put(sid, displacedFromA(ServiceState.STARTED, "b")));
@@ -314,10 +314,9 @@ class RollingGuestsTest extends RollingTestBase {
         write("ha/resources.cfg", "vm: 104\n\nct: 301\n\nct: 302\n");
         write("ha/rules.cfg", "resource-affinity: app\n\taffinity positive\n\tresources ct:301,ct:302\n");
         assertThat(start(cluster, rebootWithoutPreflight("a"))).isTrue();
-        assertThat(cluster.transcript)
-                .contains(
-                        "a: ct:301 is stopped and started to return to a",
-                        "a: ct:302 is stopped and started to return to a");
+        ends(Status.DONE, "");
+        assertThat(cluster.transcript).noneMatch(line -> line.contains("ct:30"));
+        assertThat(ha().servicesOn("b")).containsKeys("ct:301", "ct:302");
     }
 
     @Test

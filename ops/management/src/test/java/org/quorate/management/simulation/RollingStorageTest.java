@@ -49,19 +49,36 @@ class RollingStorageTest extends RollingTestBase {
         ends(Status.DONE, "");
     }
 
-    @Test
-    void theOnlyMetadataServerIsNotStopped() {
-        FakeCeph ceph = withCeph();
-        cluster.node("b").put("/proc/net/unix", FakeCeph.socket("mds.b1") + FakeCeph.socket("mds.b2"));
+    /** Has the server b1 on the node b hold the rank 0. */
+    private void withMetadataServer(FakeCeph ceph) {
+        cluster.node("b").put("/proc/net/unix", FakeCeph.socket("osd.1") + FakeCeph.socket("mds.b1"));
         ceph.fsmap
-                .put("up:standby", 1)
-                .putArray("by_rank")
+                .putArray("filesystems")
                 .addObject()
-                .put("name", "b1")
-                .put("status", "up:active");
-        refused(start(cluster, reboot("b")), "CephFS would stall");
-        ceph.fsmap.put("up:standby", 2);
+                .withObject("/mdsmap/info/gid_1")
+                .put("name", "b1");
+    }
+
+    @Test
+    void aMetadataServerThatCephCannotSpareIsNotStopped() {
+        FakeCeph ceph = withCeph();
+        withMetadataServer(ceph);
+        ceph.indispensable = "mds";
+        refused(start(cluster, reboot("b")), "mds.b1 must not stop");
+        ceph.indispensable = "";
         succeeds(start(cluster, reboot("b")));
+    }
+
+    @Test
+    void aTurnEndsOnlyWhenNoFileSystemIsDegraded() {
+        FakeCeph ceph = withCeph();
+        withMetadataServer(ceph);
+        succeeds(start(cluster, reboot("b")));
+        runUntil(cluster, () -> ceph.down.contains("osd.1"));
+        ceph.isFileSystemDegraded = true;
+        ends(Status.PAUSED, "a file system of Ceph is degraded");
+        ceph.isFileSystemDegraded = false;
+        completesAfter(Resumption.DEFAULT);
     }
 
     @Test

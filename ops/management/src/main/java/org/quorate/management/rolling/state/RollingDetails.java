@@ -1,6 +1,9 @@
 package org.quorate.management.rolling.state;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -11,13 +14,20 @@ import java.util.stream.Stream;
  * @param allowsDegraded whether Ceph's data may lack copies
  * @param announced the keys of the interruptions that the operator has accepted
  * @param turn what the current node has to get back, or to undo
+ * @param leftAway by node, the services that an earlier maintenance had left on other nodes when its drain began
  */
-public record RollingDetails(String check, boolean drains, boolean allowsDegraded, List<String> announced, Turn turn) {
+public record RollingDetails(
+        String check,
+        boolean drains,
+        boolean allowsDegraded,
+        List<String> announced,
+        Turn turn,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> leftAway) {
     /** Stands for every key in {@code announced}. */
     private static final String ALL = "*";
 
     /** The details of an operation that was stored without them, whose plan announced moves, and no single interruption. */
-    public static final RollingDetails NONE = new RollingDetails("", true, false, List.of(ALL), Turn.EMPTY);
+    public static final RollingDetails NONE = new RollingDetails("", true, false, List.of(ALL), Turn.EMPTY, Map.of());
 
     /**
      * What ran on the node before it went down.
@@ -51,7 +61,7 @@ public record RollingDetails(String check, boolean drains, boolean allowsDegrade
     /** Returns what the operator has asked for. It throws an {@link IllegalArgumentException} if the check is too long. */
     public static RollingDetails of(String check, boolean drains, boolean allowsDegraded) {
         RollingPlan.requireStorable(check);
-        return new RollingDetails(check, drains, allowsDegraded, List.of(), Turn.EMPTY);
+        return new RollingDetails(check, drains, allowsDegraded, List.of(), Turn.EMPTY, Map.of());
     }
 
     public boolean isAnnounced(String key) {
@@ -59,11 +69,21 @@ public record RollingDetails(String check, boolean drains, boolean allowsDegrade
     }
 
     public RollingDetails announcing(List<String> keys) {
-        return new RollingDetails(check, drains, allowsDegraded, union(announced, keys), turn);
+        return new RollingDetails(check, drains, allowsDegraded, union(announced, keys), turn, leftAway);
     }
 
     public RollingDetails with(Turn other) {
-        return new RollingDetails(check, drains, allowsDegraded, announced, other);
+        return new RollingDetails(check, drains, allowsDegraded, announced, other, leftAway);
+    }
+
+    public List<String> leftAwayFrom(String node) {
+        return leftAway.getOrDefault(node, List.of());
+    }
+
+    public RollingDetails withLeftAway(String node, List<String> sids) {
+        Map<String, List<String>> more = new TreeMap<>(leftAway);
+        more.put(node, sids);
+        return new RollingDetails(check, drains, allowsDegraded, announced, turn, more);
     }
 
     private static List<String> union(List<String> some, List<String> others) {

@@ -112,12 +112,11 @@ public record RollingState(
                 throw unreadable("has a format that this release does not know");
             }
             JsonNode details = JSON.readTree(detailsText);
-            ((ObjectNode) json)
-                    .set(
-                            "details",
-                            details.path("id").equals(json.get("id"))
-                                    ? details
-                                    : JSON.valueToTree(RollingDetails.NONE));
+            ObjectNode own = details.path("id").equals(json.get("id"))
+                    ? (ObjectNode) details
+                    : JSON.valueToTree(RollingDetails.NONE);
+            own.putIfAbsent("left_away", JSON.createObjectNode());
+            ((ObjectNode) json).set("details", own);
             return Optional.of(JSON.treeToValue(json, RollingState.class));
         } catch (JsonProcessingException e) {
             throw unreadable("is damaged (" + e.getOriginalMessage() + ')');
