@@ -222,4 +222,27 @@ class HaUpsTest extends HaLeaseTestBase {
         one.output("systemctl stop pve-cluster; systemd-run ha-manager shutdown");
         awaitOff("without quorum and /etc/pve", List.of(one));
     }
+
+    @Test
+    @MachineTestStep(from = "threeNodes")
+    @Order(6)
+    void guestsThatIgnoreTheRequestDoNotUseUpTheTimeOfTheLastOne() throws IOException {
+        installProxmoxStandIns();
+        two.output("""
+                mkdir -p /etc/pve/local/lxc /var/log/pve /run/qemu-server
+                ln -s /srv/shared/calls /var/log/pve/calls
+                sed /^alarm/d /media/perl/bin/fake-guest | install /dev/stdin /usr/bin/fake-guest
+                for order in 1 2 3; do
+                    echo "startup: order=$order" >/etc/pve/local/lxc/20$order.conf
+                    [ $order = 1 ] || echo 'tags: deaf' >>/etc/pve/local/lxc/20$order.conf
+                    systemd-run -p Type=forking fake-guest -container 20$order -pidfile /var/run/qemu-server/20$order.pid
+                done
+                """);
+        one.output("ha-manager shutdown --deadline 90");
+        Deadline.in(Duration.ofSeconds(30)).elapse();
+        awaitOff("two guests ignore the request", nodes());
+        assertThat(Files.readAllLines(room.shared().resolve("calls")))
+                .map(call -> call.replaceAll(".*vm_(\\w+) .*vmid=", "$1 "))
+                .containsExactly("shutdown 203", "stop 203", "shutdown 202", "stop 202", "shutdown 201");
+    }
 }

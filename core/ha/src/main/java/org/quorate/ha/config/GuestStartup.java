@@ -12,6 +12,9 @@ import java.util.OptionalInt;
  * @param downSeconds after this time a stop for a shutdown is forced
  */
 public record GuestStartup(int order, int upSeconds, OptionalInt downSeconds) {
+    /** With many orders, an equal share of a shutdown would kill guests that stop when they are asked. */
+    public static final long LEAST_STOP_MILLIS = 15_000;
+
     private static final int LAST = Integer.MAX_VALUE;
 
     /** Reads a guest's file. A part that is malformed counts as missing, and the sections of snapshots do not count. */
@@ -30,6 +33,18 @@ public record GuestStartup(int order, int upSeconds, OptionalInt downSeconds) {
                 parts.getOrDefault("order", LAST),
                 parts.getOrDefault("up", 0),
                 down == null ? OptionalInt.empty() : OptionalInt.of(down));
+    }
+
+    /**
+     * Returns the seconds after which the stop of this guest is forced. It gets its order's share of the time, so that a guest which
+     * ignores the request does not leave those behind it unasked.
+     *
+     * @param usualSeconds the limit without {@code down}
+     * @param orders how many orders have yet to stop, this one included
+     */
+    public int stopSeconds(int usualSeconds, long millisLeft, long orders) {
+        long share = Math.max(millisLeft / orders, Math.min(millisLeft, LEAST_STOP_MILLIS));
+        return Math.clamp(share / 1000, 0, downSeconds.orElse(usualSeconds));
     }
 
     /** Returns whether other guests can have to wait for the start of this one. */

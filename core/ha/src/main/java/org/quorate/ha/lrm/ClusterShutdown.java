@@ -1,5 +1,6 @@
 package org.quorate.ha.lrm;
 
+import java.util.OptionalLong;
 import org.quorate.ha.HaException;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
@@ -54,9 +55,15 @@ final class ClusterShutdown {
         return isUnderWay;
     }
 
-    /** Returns how long the stops may wait for each other. The last ones need the other half of the time. */
-    long orderMillis() {
-        return isUnderWay ? timeoutMillis / 2 : Long.MAX_VALUE;
+    /** Returns how long the stops of the guests may take from now on, or nothing without an order. The rest is for the release. */
+    OptionalLong stopMillis() {
+        return isUnderWay
+                ? OptionalLong.of(beganAtMillis + withHeadStart() - env.clock().monotonicMillis())
+                : OptionalLong.empty();
+    }
+
+    private long withHeadStart() {
+        return Math.max(timeoutMillis - HEAD_START_MILLIS, timeoutMillis / 2);
     }
 
     private boolean hasLasted(long millis) {
@@ -69,6 +76,6 @@ final class ClusterShutdown {
 
     /** Returns whether the other nodes, which may have begun a round earlier, are about to power off and to take the quorum with them. */
     boolean isNearlyOverdue() {
-        return hasLasted(Math.max(timeoutMillis - HEAD_START_MILLIS, timeoutMillis / 2));
+        return hasLasted(withHeadStart());
     }
 }

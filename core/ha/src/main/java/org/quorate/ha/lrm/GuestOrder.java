@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
@@ -24,6 +25,11 @@ import org.quorate.ha.status.ServiceState;
  * and every wait ends at the deadline of the option {@code guest-order}.
  */
 final class GuestOrder {
+    private static final int USUAL_STOP_SECONDS = 60;
+
+    /** How long a forced stop may take, and its report to the other nodes. */
+    private static final long FORCE_MILLIS = 5000;
+
     /** Where a guest is, and what the master wants of it. A guest waits, and is waited for, only until the deadline after a change. */
     private record Placement(String node, ServiceState state, boolean isNodePresent) {}
 
@@ -56,6 +62,8 @@ final class GuestOrder {
     private long deadlineMillis;
     private long stopsWaitUntil = Long.MIN_VALUE;
     private boolean stopsOnAllNodes;
+    private long stopsBeganAt;
+    private long stopsEndAt;
 
     GuestOrder(HaEnvironment env) {
         this.env = env;
@@ -146,10 +154,21 @@ final class GuestOrder {
         return exitCode == JobResult.SUCCESS && !guest.isUp ? JobResult.WAITING : exitCode;
     }
 
-    /** Notes that the LRM stops its services for a shutdown, in which the order may take at most this long. */
-    void beginShutdown(boolean isOfCluster, long limitMillis) {
-        stopsOnAllNodes = isOfCluster;
-        stopsWaitUntil = now() + Math.min(deadlineMillis, limitMillis);
+    /**
+     * Notes that the LRM stops its services for a shutdown.
+     *
+     * @param limitMillis how long all stops may take if the whole cluster shuts down, and otherwise empty
+     */
+    void beginShutdown(OptionalLong limitMillis) {
+        stopsOnAllNodes = limitMillis.isPresent();
+        stopsBeganAt = now();
+        stopsEndAt = stopsBeganAt + limitMillis.orElse(0);
+        stopsWaitUntil = now() + deadlineMillis;
+    }
+
+    /** Returns whether the whole cluster shuts down, so that no guest may wait for a worker. */
+    boolean isClusterShuttingDown() {
+        return stopsOnAllNodes;
     }
 
     /** Returns whether the job is the stop of a guest for a shutdown. Its result is then reported under the id of the guest. */
@@ -166,6 +185,15 @@ final class GuestOrder {
         if (!isOrderedStop(job) || now() >= stopsWaitUntil || !env.view().isQuorate()) {
             return false;
         }
+        // A guest of a higher order may hang beyond its share, or its node may. This one must still get its own.
+        long ownMillis = (stopsEndAt - stopsBeganAt)
+                * ordersUpTo(startupOf(job.sid()).order())
+                / Math.max(1, ordersUpTo(Integer.MAX_VALUE));
+        if (stopsOnAllNodes
+                && stopsEndAt - now()
+                        <= Math.max(ownMillis - FORCE_MILLIS, GuestStartup.LEAST_STOP_MILLIS + FORCE_MILLIS)) {
+            return false;
+        }
         return guests.entrySet().stream().anyMatch(other -> {
             String node = other.getValue().placement.node();
             boolean isOwn = node.equals(env.node());
@@ -175,10 +203,27 @@ final class GuestOrder {
         });
     }
 
-    /** Returns the job with the guest's own timeout, if it is an ordered stop. */
+    /** Returns the job with the guest's own timeout if it is an ordered stop, and within its share of a shutdown of the cluster. */
     Job withTimeout(Job job) {
-        OptionalInt seconds = isOrderedStop(job) ? startupOf(job.sid()).downSeconds() : OptionalInt.empty();
-        return seconds.isEmpty() ? job : Job.stop(job.sid(), Integer.toString(seconds.getAsInt()));
+        GuestStartup startup = isOrderedStop(job) ? startupOf(job.sid()) : GuestStartup.parse("");
+        OptionalInt seconds = startup.downSeconds();
+        if (stopsOnAllNodes && job.uid().isEmpty() && !ServiceIds.isHostService(job.sid())) {
+            seconds = OptionalInt.of(startup.stopSeconds(
+                    USUAL_STOP_SECONDS, stopsEndAt - now(), Math.max(1, ordersUpTo(startup.order()))));
+        }
+        return seconds.isEmpty() || job.timeout() != null
+                ? job
+                : Job.stop(job.sid(), Integer.toString(seconds.getAsInt()));
+    }
+
+    private long ordersUpTo(int order) {
+        return guests.entrySet().stream()
+                .filter(each -> each.getValue().placement.state() != ServiceState.STOPPED
+                        || startupOf(each.getKey()).order() == order)
+                .map(each -> startupOf(each.getKey()).order())
+                .filter(each -> each <= order)
+                .distinct()
+                .count();
     }
 
     private GuestStartup startupOf(String sid) {

@@ -228,7 +228,9 @@ final class JobQueue {
     boolean run(ManagerStatus status, Predicate<Job> permitted, @Nullable BooleanSupplier isUrgent) {
         long deadline = env.clock().monotonicMillis() + RUN_MILLIS;
         Resources resources = env.store().readResources();
-        int maxWorkers = env.settings().maxWorkers();
+        int maxWorkers = guestOrder.isClusterShuttingDown()
+                ? Integer.MAX_VALUE
+                : env.settings().maxWorkers();
         waiting.values().removeIf(slot -> !permitted.test(slot.job));
         List<Slot> order = new ArrayList<>(waiting.values());
         order.removeIf(slot -> guestOrder.holdsStop(slot.job, results));
@@ -316,7 +318,15 @@ final class JobQueue {
                 guests.hungAtIo(slot.job.sid()),
                 slot.findings);
         Job job = guestOrder.withTimeout(slot.job);
-        slot.outcome = workers.begin(() -> agent.execute(job, resource, context));
+        // Proxmox VE forces a VM at the timeout by itself, but only gives a container up.
+        boolean forces =
+                guestOrder.isClusterShuttingDown() && job.uid().isEmpty() && !ServiceIds.isHostService(job.sid());
+        slot.outcome = workers.begin(() -> {
+            int result = agent.execute(job, resource, context);
+            return forces && result != JobResult.SUCCESS
+                    ? agent.execute(Job.stop(job.sid(), "0"), resource, context)
+                    : result;
+        });
     }
 
     private void collect() {

@@ -183,7 +183,7 @@ public final class Lrm implements LrmDaemon {
         if (!killPausedServices()) {
             log.warn("the guard has not killed the paused services yet");
         }
-        queue.guestOrder().beginShutdown(clusterShutdown.isUnderWay(), clusterShutdown.orderMillis());
+        queue.guestOrder().beginShutdown(clusterShutdown.stopMillis());
         queue.forgetFailedStops();
         queueStops();
     }

@@ -142,17 +142,18 @@ final class GuestOrderTest {
         assertThat(cluster.log.stream()
                         .filter(line -> line.contains("stopping service"))
                         .map(line -> line.split(" ", 3)[2]))
-                .containsExactly(
-                        "stopping service " + OTHER,
-                        "stopping service " + APPLICATION + " (timeout=15)",
-                        "stopping service " + DATABASE);
+                .satisfiesExactly(
+                        line -> assertThat(line).matches("stopping service " + OTHER + " .timeout=[23]\\d."),
+                        line -> assertThat(line).isEqualTo("stopping service " + APPLICATION + " (timeout=15)"),
+                        line -> assertThat(line).startsWith("stopping service " + DATABASE));
     }
 
     @Test
-    void theStopsWaitForHalfOfTheTimeoutAtMost() {
+    void theLastGuestGetsItsShareAlthoughTheOthersNeverStop() {
         start(ON, "1", "n1");
         cluster.node("n3").joinShutdown(120, 0);
         assertThat(cluster.runUntil(() -> !runs(DATABASE))).isBetween(60, 80);
+        assertThat(cluster.node("n3").lastStopTimeout.orElse(0)).isBetween(20, 35);
     }
 
     @Test
@@ -171,5 +172,15 @@ final class GuestOrderTest {
         assertThat(GuestStartup.parse("#startup: 4\nstartup: order=99999999999\n")
                         .hasOrder())
                 .isFalse();
+    }
+
+    @Test
+    void aContainerThatIgnoresTheRequestIsForcedAtTheEndOfItsShare() {
+        start(ON, "1", "n1");
+        cluster.node("n2").unstoppable.add(OTHER);
+        cluster.log.clear();
+        cluster.node("n2").joinShutdown(120, 0);
+        cluster.run(20);
+        assertThat(cluster.log).anyMatch(line -> line.endsWith("stopping service " + OTHER + " (timeout=0)"));
     }
 }

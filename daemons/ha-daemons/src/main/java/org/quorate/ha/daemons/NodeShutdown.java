@@ -6,18 +6,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.GuestStartup;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.spi.ClusterFileSystem;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.ResourceDriver;
 import org.quorate.ha.spi.Workers;
-import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.LrmState;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.store.PveStore;
@@ -31,7 +32,6 @@ import org.quorate.host.systemd.Systemctl;
  */
 final class NodeShutdown {
     private static final String GUESTS_UNIT = "pve-guests.service";
-    private static final List<String> UNITS = List.of(GUESTS_UNIT, "pve-ha-lrm.service", "quorate-ha.service");
     private static final long POLL_MILLIS = 500;
 
     /** The watchdog of Proxmox's LRM fires 70 s after its last update, which is at most a round older than its last report. */
@@ -46,8 +46,13 @@ final class NodeShutdown {
     private final Workers workers;
     private final Systemctl systemctl;
 
-    private @Nullable List<Supplier<OptionalInt>> stops;
+    private @Nullable GuestShutdown haGuests;
     private String lastProblem = "";
+    private @Nullable GuestShutdown otherGuests;
+    private boolean hasStoppedGuestsUnit;
+
+    /** When the guests must have stopped, or {@link Long#MAX_VALUE} without a deadline. */
+    private long guestsEndMillis = Long.MAX_VALUE;
 
     NodeShutdown(
             HaEnvironment env, ClusterFileSystem files, ResourceDriver guests, Workers workers, Systemctl systemctl) {
@@ -60,7 +65,16 @@ final class NodeShutdown {
 
     /** Returns when the node may power off. */
     void run() throws IOException {
-        // pve-guests refuses a manual stop, so quorate-shutdown@.service conflicts with it instead.
+        if (!units("active", ShutdownUnits.POWER_CUTS).isEmpty()) {
+            guestsEndMillis = env.clock().monotonicMillis()
+                    + 1000L * env.machine().shutdownTimeout().orElse(0);
+            // A backup locks its guest. A node that has just booted is still starting guests, and a stop of the unit
+            // only ends that.
+            systemctl.run(Systemctl.ANSWER_TIME, ShutdownUnits.stopBackups());
+            if (!units("activating", GUESTS_UNIT).isEmpty()) {
+                stopGuestsUnit();
+            }
+        }
         for (String unit : runningUnits().stream()
                 .filter(each -> !each.equals(GUESTS_UNIT))
                 .toList()) {
@@ -77,9 +91,13 @@ final class NodeShutdown {
     }
 
     private List<String> runningUnits() throws IOException {
-        List<String> query = new ArrayList<>(
-                List.of("list-units", "--plain", "--full", "--no-legend", "--state=active,activating,deactivating"));
-        query.addAll(UNITS);
+        return units("active,activating,deactivating", GUESTS_UNIT, "pve-ha-lrm.service", "quorate-ha.service");
+    }
+
+    private List<String> units(String states, String... patterns) throws IOException {
+        List<String> query =
+                new ArrayList<>(List.of("list-units", "--plain", "--full", "--no-legend", "--state=" + states));
+        query.addAll(List.of(patterns));
         return systemctl
                 .run(Systemctl.ANSWER_TIME, query)
                 .lines()
@@ -88,21 +106,71 @@ final class NodeShutdown {
     }
 
     private boolean isReady(List<String> running) throws IOException {
+        boolean runsOtherGuests = !haveOtherGuestsStopped() || running.contains(GUESTS_UNIT);
         try {
             env.view().refresh();
             if (running.stream().anyMatch(unit -> !unit.equals(GUESTS_UNIT))) {
-                preventReset(running.contains(GUESTS_UNIT));
+                preventReset(runsOtherGuests);
                 return false;
             }
-            boolean isDone = haveGuestsStopped() && running.isEmpty();
+            boolean isDone = haveGuestsStopped() && !runsOtherGuests;
             // Without quorum, no node can tell another how far it is.
             return isDone && (!env.view().isQuorate() || mayLeave());
         } catch (HaException failure) {
-            if (!lastProblem.equals(failure.getMessage())) {
-                lastProblem = String.valueOf(failure.getMessage());
-                env.log().warn("unable to use /etc/pve - " + lastProblem);
+            report(failure);
+            return running.isEmpty() && !runsOtherGuests && !env.view().isQuorate();
+        }
+    }
+
+    private void report(HaException failure) {
+        if (!lastProblem.equals(failure.getMessage())) {
+            lastProblem = String.valueOf(failure.getMessage());
+            env.log().warn("unable to use /etc/pve - " + lastProblem);
+        }
+    }
+
+    /**
+     * pve-guests waits for 180 s for each order with a guest that ignores the request, and so would never ask the later ones before a
+     * deadline. With one, it therefore gets only what is left afterwards.
+     */
+    private boolean haveOtherGuestsStopped() throws IOException {
+        try {
+            if (otherGuests == null && guestsEndMillis != Long.MAX_VALUE) {
+                otherGuests =
+                        shutdownOf(false, sid -> GuestStartup.parse(env.store().readGuest(sid, env.node())));
             }
-            return running.isEmpty() && !env.view().isQuorate();
+            if (otherGuests != null && !otherGuests.advance(guestsEndMillis)) {
+                return false;
+            }
+        } catch (HaException failure) {
+            report(failure);
+        }
+        stopGuestsUnit();
+        return true;
+    }
+
+    /** Returns the stop of this node's guests that HA manages, or of the others. */
+    private GuestShutdown shutdownOf(boolean isManaged, Function<String, GuestStartup> startups) {
+        env.view().refresh();
+        Map<String, Resource> resources = env.store().readResources().bySid();
+        return new GuestShutdown(
+                env,
+                guests,
+                workers,
+                env.view().guestHomes().entrySet().stream()
+                        .filter(guest -> guest.getValue().equals(env.node()))
+                        .map(Map.Entry::getKey)
+                        .filter(sid -> guests.supports(ServiceIds.type(sid)))
+                        .filter(sid -> isManaged
+                                == (resources.containsKey(sid)
+                                        && resources.get(sid).isManaged()))
+                        .collect(Collectors.toMap(sid -> sid, startups)));
+    }
+
+    private void stopGuestsUnit() throws IOException {
+        if (!hasStoppedGuestsUnit) {
+            hasStoppedGuestsUnit = true;
+            systemctl.run(Systemctl.ANSWER_TIME, ShutdownUnits.stopGuests());
         }
     }
 
@@ -121,28 +189,22 @@ final class NodeShutdown {
                 || env.view().isQuorate()) {
             return;
         }
+        if (guestsEndMillis != Long.MAX_VALUE) {
+            guestsEndMillis =
+                    Math.min(guestsEndMillis, env.clock().monotonicMillis() + 1000 * (BEFORE_RESET_SECONDS - silence));
+        }
         if (silence >= (haveGuestsStopped() && !runsOtherGuests ? LOST_LOCK_SECONDS : BEFORE_RESET_SECONDS)) {
             env.log().warn("Proxmox's HA manager cannot stop without quorum, so the node powers off by force");
             systemctl.run(Systemctl.ANSWER_TIME, ShutdownUnits.cutPower());
         }
     }
 
-    /** Stops the HA guests that the manager has left running, as Proxmox's always does. One that fails to stop holds nothing up. */
+    /** Stops the HA guests that the manager has left running, as Proxmox's always does. They go all at once, with a minute each. */
     private boolean haveGuestsStopped() {
-        if (stops == null) {
-            List<String> own = env.store().readResources().bySid().values().stream()
-                    .filter(each -> env.node().equals(each.home()) && guests.supports(ServiceIds.type(each.sid())))
-                    .map(Resource::sid)
-                    .toList();
-            stops = guests.running(own).stream()
-                    .map(sid -> workers.begin(() -> {
-                        env.log().info("stopping service " + sid);
-                        guests.stop(sid, OptionalInt.empty());
-                        return JobResult.SUCCESS;
-                    }))
-                    .toList();
+        if (haGuests == null) {
+            haGuests = shutdownOf(true, _ -> new GuestStartup(0, 0, OptionalInt.of(60)));
         }
-        return stops.stream().allMatch(stop -> stop.get().isPresent());
+        return haGuests.advance(guestsEndMillis);
     }
 
     /**

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.base.RandomSource;
@@ -38,6 +40,7 @@ import org.quorate.ha.spi.Workers;
 import org.quorate.ha.store.PveLocks;
 import org.quorate.ha.store.PveMount;
 import org.quorate.ha.store.PveStore;
+import org.quorate.host.systemd.ShutdownUnits;
 
 /** Node n1 of two under the manager of Proxmox VE, with a directory as /etc/pve. It runs one HA guest. */
 class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
@@ -52,6 +55,14 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
     private LongConsumer eachSecond = _ -> {};
     private long millis;
     private long stopMillis = 5000;
+    private int deadlineSeconds;
+
+    /** When each guest that was asked to stop has done so. */
+    private final Map<String, Long> stoppedAt = new HashMap<>();
+
+    /** The guests that ignore the request, and stop only by force. */
+    private final Set<String> deaf = new TreeSet<>();
+
     private boolean isQuorate = true;
 
     NodeShutdownTest(@TempDir Path mount) throws IOException {
@@ -86,6 +97,11 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
                     public String bootId() {
                         return "boot-1";
                     }
+
+                    @Override
+                    public OptionalInt shutdownTimeout() {
+                        return OptionalInt.of(deadlineSeconds - 30);
+                    }
                 });
         new NodeShutdown(env, files, this, this, (_, arguments) -> systemctl(arguments)).run();
         note("end");
@@ -93,6 +109,12 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
     }
 
     private Optional<String> systemctl(List<String> arguments) throws IOException {
+        if (arguments.getLast().equals(ShutdownUnits.POWER_CUTS)) {
+            return Optional.of(deadlineSeconds == 0 ? "" : "quorate-power-cut@180.service loaded active running\n");
+        }
+        if (arguments.contains("--state=activating")) {
+            return Optional.of("");
+        }
         if (arguments.getFirst().equals("list-units")) {
             return Optional.of(units.stream()
                     .map(unit -> unit + " loaded active running\n")
@@ -102,10 +124,10 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
             throw new IOException("Operation refused, unit " + GUESTS + " may be requested by dependency only");
         }
         note(arguments.getFirst() + ' ' + arguments.getLast());
-        if (arguments.getFirst().equals("start")) {
+        if (arguments.equals(ShutdownUnits.cutPower())) {
             // The power is off, which only the end of the wait can stand for.
             units.clear();
-            stopMillis = 0;
+            stoppedAt.replaceAll((_, _) -> 0L);
         }
         return Optional.of("");
     }
@@ -123,12 +145,63 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
             }
             assertThat(files.read("ha/shutdown.n1").isPresent()).isEqualTo(second > 30);
         };
-        assertThat(shutDown()).containsExactly("0 stop " + LRM, "10 stop vm:100", "60 stop corosync.service", "60 end");
+        assertThat(shutDown())
+                .containsExactly(
+                        "0 stop " + LRM,
+                        "0 start quorate-stop-guests.target",
+                        "10 stop vm:100",
+                        "60 stop corosync.service",
+                        "60 end");
+    }
+
+    /** Adds the guests 201, 202 and so on outside HA, with these startup settings, and shuts down with a deadline of 180 s. */
+    private List<String> shutDownOnBattery(String... startups) throws IOException {
+        StringBuilder list = new StringBuilder();
+        Files.createDirectories(mount.resolve("nodes/n1/qemu-server"));
+        for (int index = 0; index < startups.length; index++) {
+            list.append(",\"%d\": {\"node\": \"n1\", \"type\": \"qemu\"}".formatted(201 + index));
+            files.write("nodes/n1/qemu-server/" + (201 + index) + ".conf", "startup: " + startups[index] + "\n");
+        }
+        files.write(".vmlist", "{\"ids\": {" + list.substring(1) + "}}");
+        files.write("ha/shutdown.n2", "boot-2\nboot-1\n");
+        deadlineSeconds = 180;
+        eachSecond = _ ->
+                units.removeIf(unit -> unit.equals(LRM) || actions.getLast().endsWith("stop-guests.target"));
+        return shutDown().stream()
+                .filter(action -> action.contains("vm:") || action.endsWith("end"))
+                .toList();
+    }
+
+    @Test
+    void guestsThatIgnoreTheRequestLeaveTheLastOneItsShareOfTheDeadline() throws IOException {
+        deaf.addAll(List.of("vm:202", "vm:203", "vm:204"));
+        assertThat(shutDownOnBattery("order=1", "order=2", "order=3", "order=3,down=900"))
+                .containsExactlyInAnyOrder(
+                        "0 stop vm:203", "0 stop vm:204", "48 stop vm:202", "96 stop vm:201", "102 end");
+    }
+
+    @Test
+    void withManyOrdersEachGuestStillGetsTheTimeToStopByItself() throws IOException {
+        IntStream.rangeClosed(202, 225).forEach(id -> deaf.add("vm:" + id));
+        List<String> stops = shutDownOnBattery(
+                IntStream.rangeClosed(1, 25).mapToObj(String::valueOf).toArray(String[]::new));
+        assertThat(stops)
+                .startsWith("0 stop vm:225", "15 stop vm:224")
+                .contains("120 stop vm:201")
+                .hasSize(26)
+                .endsWith("146 end");
+    }
+
+    @Test
+    void whatAnOrderLeavesGoesToTheLaterOnes() throws IOException {
+        deaf.addAll(List.of("vm:201", "vm:202"));
+        assertThat(shutDownOnBattery("order=1", "order=2,down=10", "order=3"))
+                .containsExactly("0 stop vm:203", "5 stop vm:202", "15 stop vm:201", "146 end");
     }
 
     @Test
     void theUnitStopsTheGuestsOutsideHaByADependency() throws IOException {
-        assertThat(Files.readAllLines(Path.of("../../packaging/files/lib/systemd/system/quorate-shutdown@.service")))
+        assertThat(Files.readAllLines(Path.of("../../packaging/files/lib/systemd/system/quorate-stop-guests.target")))
                 .contains("Conflicts=" + GUESTS);
     }
 
@@ -204,7 +277,7 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
     @Override
     public void sleep(long time) {
         millis += time;
-        assertThat(millis).as("the time of %s", actions).isLessThan(120_000);
+        assertThat(millis).as("the time of %s", actions).isLessThan(180_000);
         if (millis % 1000 == 0) {
             eachSecond.accept(millis / 1000);
         }
@@ -212,9 +285,11 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
 
     @Override
     public Supplier<OptionalInt> begin(IntSupplier work) {
-        long began = millis;
+        Set<String> others = Set.copyOf(stoppedAt.keySet());
         int result = work.getAsInt();
-        return () -> millis - began >= stopMillis ? OptionalInt.of(result) : OptionalInt.empty();
+        List<String> own =
+                stoppedAt.keySet().stream().filter(sid -> !others.contains(sid)).toList();
+        return () -> running(own).isEmpty() ? OptionalInt.of(result) : OptionalInt.empty();
     }
 
     @Override
@@ -229,7 +304,9 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
 
     @Override
     public Set<String> running(Collection<String> sids) {
-        return Set.copyOf(sids);
+        return sids.stream()
+                .filter(sid -> millis < stoppedAt.getOrDefault(sid, Long.MAX_VALUE))
+                .collect(Collectors.toSet());
     }
 
     @Override
@@ -240,6 +317,7 @@ class NodeShutdownTest implements HaClock, HaLog, ResourceDriver, Workers {
     @Override
     public void stop(String sid, OptionalInt timeoutSeconds) {
         note("stop " + sid);
+        stoppedAt.putIfAbsent(sid, millis + (deaf.contains(sid) ? 1000L * timeoutSeconds.orElseThrow() : stopMillis));
     }
 
     @Override

@@ -11,5 +11,9 @@ sub vm_start {
     });
 }
 sub vm_stop { PVE::StandIn::stop_task('vzstop', 'CT', PVE::StandIn::called("$_[0] vm_stop", $_[1])) }
-sub vm_shutdown { PVE::StandIn::stop_task('vzshutdown', 'CT', PVE::StandIn::called("$_[0] vm_shutdown", $_[1])) }
+sub vm_shutdown {
+    my ($id, $timeout) = (PVE::StandIn::called("$_[0] vm_shutdown", $_[1]), $_[1]{timeout});
+    return PVE::StandIn::stop_task('vzshutdown', 'CT', $id) if (PVE::StandIn::config('CT', $id)->{tags} // '') ne 'deaf';
+    return PVE::StandIn::task('vzshutdown', $id, sub { sleep $timeout; die "container did not stop\n" });
+}
 1;

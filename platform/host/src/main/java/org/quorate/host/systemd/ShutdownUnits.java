@@ -8,6 +8,9 @@ public final class ShutdownUnits {
     /** Exists from the beginning of the shutdown, and has its timeout in seconds. */
     public static final Path MARKER = Path.of("/run/quorate/shutdown");
 
+    /** Matches the unit that runs while the shutdown has a deadline. */
+    public static final String POWER_CUTS = "quorate-power-cut@*.service";
+
     private ShutdownUnits() {}
 
     /**
@@ -23,6 +26,16 @@ public final class ShutdownUnits {
     /** Returns the arguments of systemctl that write the caches to the disks and power off, without stopping anything. */
     public static List<String> cutPower() {
         return List.of("start", powerCut(0));
+    }
+
+    /** Returns the arguments of systemctl that cancel the running backups of Proxmox VE. */
+    public static List<String> stopBackups() {
+        return List.of("start", "--no-block", "quorate-stop-backups.service");
+    }
+
+    /** Returns the arguments of systemctl that stop pve-guests, which refuses {@code systemctl stop}. */
+    public static List<String> stopGuests() {
+        return List.of("start", "--no-block", "quorate-stop-guests.target");
     }
 
     private static String powerCut(int seconds) {
