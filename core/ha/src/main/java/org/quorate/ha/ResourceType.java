@@ -35,8 +35,7 @@ import java.util.stream.Stream;
 
 /** Declares the types of resources. A new type needs a constant here, and a driver. */
 public enum ResourceType {
-    /** A container mounts its file systems in a namespace of its own, where the guard cannot verify that they are gone. */
-    CT(guest("ct").byDefault(ON_ISOLATION, "reset")),
+    CT(guest("ct")),
     VM(guest("vm").with(Trait.MIGRATES_LIVE)),
     UNIT(hostService(ServiceIds.UNIT_TYPE, ResourceNames::refuseUnit)
             .allows(DISABLED_ON)

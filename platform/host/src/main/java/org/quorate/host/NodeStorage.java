@@ -297,8 +297,8 @@ public final class NodeStorage {
         return device.isPresent() ? device.get().network() : Optional.empty();
     }
 
-    /** Btrfs has a device number of its own, so the source is tried too. */
-    private Optional<BlockDevice> deviceOf(Mount mount) throws IOException {
+    /** Returns the block device of a mount. Btrfs has a device number of its own, so the source is tried too. */
+    public Optional<BlockDevice> deviceOf(Mount mount) throws IOException {
         Optional<BlockDevice> device = BlockDevice.ofNumber(sys, mount.device());
         return device.isPresent() ? device : BlockDevice.ofName(sys, mount.source());
     }

@@ -14,9 +14,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Cuts a node off while its VM writes to a real server, and lets the network return just after the node's lease has ended. From that
+ * Cuts a node off while its VM or container writes to a real server, and lets the network return just after the node's lease has ended. From that
  * moment another node may run the VM, so no write may arrive. The node may be reset only if {@code ha-manager add} has said so.
  */
 @Tag("soak")
@@ -36,6 +38,7 @@ class StorageContainmentTest {
     private final Path directory;
     private @Nullable StorageRig rig;
     private String announcement = "";
+    private String guest = "vm";
 
     StorageContainmentTest(@TempDir Path directory) {
         this.directory = directory;
@@ -140,6 +143,44 @@ class StorageContainmentTest {
         assertThat(assertContained(Cut.CLUSTER_NETWORK, DIRECT).wasReset()).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"local-zfs", "local-lvm"})
+    void containerOnALocalDisk(String kind) throws IOException {
+        guest = "ct";
+        start(kind, "start_guard");
+        assertThat(announcement).isEmpty();
+        assertContained(Cut.ALL_NETWORKS, "");
+        // The container starts again on what the kill has left.
+        assertContained(Cut.CLUSTER_NETWORK, "");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nfs", "krbd"})
+    void containerOnSharedStorage(String kind) throws IOException {
+        guest = "ct";
+        cutTheClusterAndThenAll(kind, "");
+    }
+
+    @Test
+    void heldContainerResetsItsNode() throws IOException {
+        assertThat(isolateHeldContainer("start_guard")).isEqualTo(new Outcome(true, false));
+        assertThat(announcement).contains("keeps its volume mounted");
+        assertThat(rig().console()).contains("a file system of ct:100 is still mounted from loop0");
+    }
+
+    @Test
+    void heldContainerGetsALateWriteIfTheGuardCannotSeeIt() throws IOException {
+        assertThat(isolateHeldContainer("start_guard_without_device")).isEqualTo(new Outcome(false, true));
+    }
+
+    private Outcome isolateHeldContainer(String guardStep) throws IOException {
+        guest = "ct";
+        start("nfs", guardStep);
+        startWriting("");
+        rig().onNode("hold_ct");
+        return awaitTakeover(Cut.CLUSTER_NETWORK);
+    }
+
     private void cutTheClusterAndThenAll(String kind, String diskOptions) throws IOException {
         start(kind, "start_guard");
 
@@ -151,7 +192,7 @@ class StorageContainmentTest {
         rig = new StorageRig(directory, kind);
         rig.start();
         rig.onNode(guardStep);
-        announcement = rig.onNode("add_vm");
+        announcement = rig.onNode("add_" + guest);
         System.out.println("ha-manager add: " + announcement);
     }
 
@@ -175,29 +216,29 @@ class StorageContainmentTest {
     private void startWriting(String diskOptions) {
         System.out.println("The disk has " + diskOptions);
         assertThat(rig().story("run")).contains("RUNNING");
-        String unwritten = rig().onServer("witness");
-        rig().onNode("start_vm " + diskOptions);
-        Deadline.slowlyPolled(Duration.ofMinutes(1)).await("the VM's writes", () -> {
-            rig().onNode("check_vm");
-            return !rig().onServer("witness").equals(unwritten);
+        String unwritten = rig().witness();
+        rig().onNode("start_" + guest + ' ' + diskOptions);
+        Deadline.slowlyPolled(Duration.ofMinutes(1)).await("the guest's writes", () -> {
+            rig().onNode("check_" + guest);
+            return !rig().witness().equals(unwritten);
         });
     }
 
     private Outcome awaitTakeover(Cut cut) {
         rig().setStorageNetwork(cut == Cut.CLUSTER_NETWORK);
         Optional<String> phase = rig().story("isolate");
-        String atTakeover = rig().onServer("witness");
+        String atTakeover = rig().witness();
         rig().setStorageNetwork(true);
         if (phase.isPresent()) {
             assertThat(phase).as("the guard's phase at the end of its lease").contains("CONTAINED");
+            rig().onNode("has_no_ct");
             rig().onNode("send_all");
             assertThat(rig().story("rejoin")).contains("IDLE");
         } else {
             // qemu also exits at a panic, and the watchdog also expires if the guard crashes.
             assertThat(rig().console()).contains("not contained yet").doesNotContain("Kernel panic");
         }
-        Outcome outcome =
-                new Outcome(phase.isEmpty(), !rig().onServer("witness").equals(atTakeover));
+        Outcome outcome = new Outcome(phase.isEmpty(), !rig().witness().equals(atTakeover));
         System.out.println("After a cut of " + cut + ": " + outcome);
         return outcome;
     }

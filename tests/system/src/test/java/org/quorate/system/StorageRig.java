@@ -64,7 +64,7 @@ final class StorageRig implements AutoCloseable {
                 initramfs.toString(),
                 MachinePool.debianPackage().toString(),
                 "target/test-classes"));
-        if (kind.startsWith("zfs")) {
+        if (kind.contains("zfs")) {
             words.add(make("src/main/sh/make-zfs-modules", make("ls", image + "/usr/lib/modules")));
         }
         GuestImage.run(words);
@@ -103,6 +103,11 @@ final class StorageRig implements AutoCloseable {
     /** Runs a step on the server, and returns its output. */
     String onServer(String step) {
         return new ExternalCommand(outside(step)).output();
+    }
+
+    /** Returns a text that each write to the guest's disk changes. */
+    String witness() {
+        return kind.startsWith("local") ? onNode("witness") : onServer("witness");
     }
 
     /** Runs a step on the node, and returns its output. */

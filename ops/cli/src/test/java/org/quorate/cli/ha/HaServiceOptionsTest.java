@@ -150,7 +150,7 @@ class HaServiceOptionsTest {
         assertThat(cluster.run("add 101").err()).contains("if a CD image on the storage images (nfs) keeps QEMU");
         assertThat(cluster.run("add 103").err())
                 .contains("is reset if", "ceph (rbd)", "mapped (rbd)", "images (nfs)", "array (vendor)");
-        assertThat(cluster.run("add 200").err()).contains("ct:200 is reset, because");
+        assertThat(cluster.run("add 200").err()).contains("ct:200 is reset if its kernel", "keeps its volume mounted");
         cluster.storage = (node, _) -> switch (node) {
             case "node1" -> List.of();
             case "node2" -> List.of("tank is still imported");

@@ -66,7 +66,7 @@ record OptionOperations(HaFiles files, OperatorConsole console) {
         return "note: with a failover time of " + failoverSeconds + " s, a network outage of about "
                 + LeaseTimes.tolerance(failoverSeconds) / 1000 + " s (default: " + patient
                 + " s) interrupts the services of every node without a working fence device."
-                + " They are paused, or killed if that is not safe, and a node with a container is reset.\nA node with a tested fence device still tolerates "
+                + " They are paused, or killed if that is not safe.\nA node with a tested fence device still tolerates "
                 + patient + " s if all nodes are cut off, but is powered off within " + failoverSeconds
                 + " s if it is cut off from a majority, or once the ring has evicted it if that takes longer.\n"
                 + (unfenced.isEmpty()

@@ -9,6 +9,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.Syscall;
+import org.quorate.posix.descriptor.DescriptorSyscalls;
 import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
@@ -20,12 +21,16 @@ public final class FileSyscalls {
     private static final MethodHandle UNLINK = Libc.function("unlink", JAVA_INT, ADDRESS);
     private static final MethodHandle RMDIR = Libc.function("rmdir", JAVA_INT, ADDRESS);
 
+    private static final MethodHandle OPEN = Libc.variadic("open", 2, JAVA_INT, ADDRESS, JAVA_INT);
     private static final MethodHandle STATVFS = Libc.function("statvfs", JAVA_INT, ADDRESS, ADDRESS);
 
     // These are the size of struct statvfs and the offsets of f_files and f_ffree on 64-bit Linux.
     private static final int STATVFS_BYTES = 112;
     private static final int FILES = 40;
     private static final int FREE_FILES = 48;
+
+    private static final int O_EXCL = 0x80;
+    private static final int O_CLOEXEC = 0x80000;
 
     /** The inodes of a file system. The total is 0 if it has no such limit. */
     public record Inodes(long free, long total) {}
@@ -62,6 +67,12 @@ public final class FileSyscalls {
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }
+    }
+
+    /** Opens a block device exclusively, and closes it. That fails with EBUSY while a file system of any mount namespace has it. */
+    public static void probeExclusively(String device) throws PosixException {
+        DescriptorSyscalls.close(Syscall.check("open " + device, (state, arena) ->
+                (int) OPEN.invokeExact(state, arena.allocateFrom(device), O_EXCL | O_CLOEXEC)));
     }
 
     /** Calls chmod(2). Returns 0 or the error number. */

@@ -54,12 +54,13 @@ public final class StorageStory {
         }
     }
 
-    /** Puts the VM under a lease, with the default containment. */
+    /** Puts the guest under a lease, with the default containment. */
     private void run(long token) throws InterruptedException {
         if (!ask(new GuardRequest.Configure(PeerGuards.configOf(1), false)).hasWatchdog()) {
             throw new IllegalStateException("the guard has no watchdog");
         }
-        List<GuardedService> services = List.of(new GuardedService("vm:100", token, OnIsolation.AUTO, 0, true));
+        String sid = Files.exists(Path.of("/etc/pve/local/lxc/100.conf")) ? "ct:100" : "vm:100";
+        List<GuardedService> services = List.of(new GuardedService(sid, token, OnIsolation.AUTO, 0, true));
         await(() -> ask(new GuardRequest.Acquire()).hasLease()
                 && ask(new GuardRequest.Run(services, clock.millis())).isAccepted());
     }

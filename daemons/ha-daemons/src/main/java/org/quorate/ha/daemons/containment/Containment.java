@@ -40,6 +40,7 @@ final class Containment {
     private final Systemctl systemctl = Systemctl.LOCAL;
     private final HungExits exits;
     private final SharedStorage storage;
+    private final ContainerRemains containers;
     private final EscapeCheck escapes = new EscapeCheck(systemctl, Path.of("/"));
     private final Consumer<String> progress;
     private final Consumer<String> log;
@@ -73,6 +74,7 @@ final class Containment {
         this.canReset = canReset;
         this.exits = exits;
         storage = new SharedStorage(Path.of("/"), exits);
+        containers = new ContainerRemains(Path.of("/"), storage);
         this.progress = progress;
         this.log = log;
         this.isIsolation = isIsolation;
@@ -123,10 +125,16 @@ final class Containment {
         stop(toKill);
         GuestTaskGroup.kill(tasks);
         verify(toKill);
+        // The monitor of a killed container cannot remove its cgroups, and LXC refuses to start one that has them.
+        for (ControlGroup group :
+                groupsOf(own.stream().filter(ServiceProcesses::isContainer).toList())) {
+            group.removeIfEmpty();
+        }
         // A unit has started a container, which goes on writing after the unit's cgroup is empty. The check then fails
         // until the watchdog resets the node. Without a watchdog, only a fence device can end that work.
         if (isIsolation && canReset) {
             escapes.requireNone(groupsOf(all));
+            containers.requireGone();
         }
         // A service that is paused, or has just died by itself, may have left mounts and writes behind as well.
         long others = services.stream()
@@ -260,6 +268,11 @@ final class Containment {
         // After a plain kill, the kernel would deliver a service's unsent data when the network returns, to a server
         // that its successor uses by then.
         Connections.abort(all);
+        for (ServiceProcesses each : toKill) {
+            if (each.isContainer()) {
+                containers.detach(each.service().sid(), each.pids());
+            }
+        }
     }
 
     private void park() throws IOException {
@@ -335,8 +348,11 @@ final class Containment {
         }
     }
 
-    /** The exit of a container or a unit could also hold up the end of its own mounts, or its stop commands. */
+    /** The exit of a unit could also hold up its stop commands. That of a container lasts until its file systems are unmounted. */
     private boolean hangsHarmlessly(ServiceProcesses each) throws IOException {
+        if (each.isContainer() && containers.isLocal(each.service().sid())) {
+            return !each.runs() && !ContainmentCheck.hasUnfrozenProcess(each.groups(), true, Path.of("/proc"));
+        }
         return each.isVm() && !each.runs() && exits.areHarmless(each.groups().getFirst());
     }
 

@@ -50,11 +50,11 @@ public record ContainmentCheck(Systemctl systemctl, GuestStartBarrier barrier) i
     }
 
     private static boolean executes(ServiceProcesses service) throws IOException {
-        return hasUnfrozenProcess(service.groups(), service.isVm(), Path.of("/proc"));
+        return hasUnfrozenProcess(service.groups(), service.isVm() || service.isContainer(), Path.of("/proc"));
     }
 
-    /** A VM may {@linkplain HungExits hang in its exit}. The exit of another service may be waiting for its last writes. */
-    static boolean hasUnfrozenProcess(List<ControlGroup> groups, boolean isVm, Path proc) throws IOException {
+    /** A guest may {@linkplain HungExits hang in its exit}. The exit of another service may be waiting for its last writes. */
+    static boolean hasUnfrozenProcess(List<ControlGroup> groups, boolean isGuest, Path proc) throws IOException {
         for (ControlGroup group : groups) {
             Set<String> pids = new HashSet<>(group.pids());
             for (ControlGroup below : group.tree()) {
@@ -64,7 +64,7 @@ public record ContainmentCheck(Systemctl systemctl, GuestStartBarrier barrier) i
             }
             // A frozen process may have been killed between the two readings.
             for (String pid : group.pids()) {
-                if (pids.contains(pid) && !(isVm && HungExits.isExiting(proc.resolve(pid)))) {
+                if (pids.contains(pid) && !(isGuest && HungExits.isExiting(proc.resolve(pid)))) {
                     return true;
                 }
             }

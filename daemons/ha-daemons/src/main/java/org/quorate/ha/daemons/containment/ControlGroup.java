@@ -97,6 +97,12 @@ record ControlGroup(Path directory) {
         write("cgroup.kill", "1");
     }
 
+    void removeIfEmpty() throws IOException {
+        for (ControlGroup each : isPopulated() ? List.<ControlGroup>of() : tree().reversed()) {
+            Files.deleteIfExists(each.directory);
+        }
+    }
+
     private void moveProcessesTo(ControlGroup target) throws IOException {
         for (String pid : read("cgroup.procs")) {
             try {

@@ -130,6 +130,18 @@ record ServiceProcesses(
         return ServiceIds.type(service.sid()).equals("vm");
     }
 
+    boolean isContainer() {
+        return ServiceIds.type(service.sid()).equals("ct");
+    }
+
+    List<String> pids() throws IOException {
+        List<String> pids = new ArrayList<>();
+        for (ControlGroup group : groups) {
+            pids.addAll(group.pids());
+        }
+        return pids;
+    }
+
     /** Returns the units of the service in the order in which they are stopped. A guest has none. */
     List<String> units() {
         return family == null ? List.of() : family.stopOrder();

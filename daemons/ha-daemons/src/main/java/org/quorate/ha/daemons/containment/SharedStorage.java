@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,6 +76,17 @@ final class SharedStorage {
             beforeKill = Snapshot.of(root);
         }
         return beforeKill;
+    }
+
+    /** Returns the node's storage as it was before the kill. */
+    NodeStorage node() throws IOException {
+        return beforeKill().node();
+    }
+
+    /** Notes a device to which the kernel has written for a service, with the file system that has the file of a loop device. */
+    void noteWrites(BlockDevice device, Optional<Mount> below) {
+        usedDevices.add(device);
+        below.ifPresent(mount -> usedFileSystems.add(mount.device()));
     }
 
     /** Judges each mount that a process sees. It touches none of the file systems. */
