@@ -36,10 +36,10 @@ class UpHaTest extends LocalClusterTest {
         Deadline.seconds(LIMIT_SECONDS)
                 .await("node1 to return", () -> haManager("status").contains("lrm node1 (idle"));
 
-        // Nobody confirms anything now, so only the watchdog keeps the sample from running on both sides.
+        // Nobody confirms anything now, so only the lease keeps the sample from running on both sides.
         assertThat(output("partition", "1,3/2"))
-                .containsSubsequence(
-                        "node2: The watchdog has expired", SAMPLE + " is started on node1", "node2 is down");
+                .containsSubsequence("node2: ", "contained", SAMPLE + " is started on node1")
+                .doesNotContain("watchdog has expired");
         awaitInstances(3, "node1");
         succeed("heal");
 

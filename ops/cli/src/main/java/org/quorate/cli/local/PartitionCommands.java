@@ -1,5 +1,6 @@
 package org.quorate.cli.local;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -135,7 +136,8 @@ public final class PartitionCommands {
     private static void block(LocalClusterDaemon node, int[] others) throws CommandFailure {
         try (ControlClient client = node.connect(ToolEnvironment.STATE_BUDGET)) {
             client.blockPeers(others);
-        } catch (ClusterAccessException failed) {
+            node.ha().cutFrom(others);
+        } catch (ClusterAccessException | IOException failed) {
             throw new CommandFailure(node.name() + ": " + failed.getMessage());
         }
     }

@@ -101,9 +101,8 @@ final class ServiceMoveWaiter {
         List<LocalClusterDaemon> quorate = ha.quorate();
         if (quorate.isEmpty()) {
             long seconds = ha.clock().real(HaTimes.CLIENT_TIMEOUT).toSeconds();
-            return Optional.of(List.of(
-                    "No service is recovered without quorum. A node that runs one is reset by its watchdog about "
-                            + seconds + " s after the failure, unless quorum returns."));
+            return Optional.of(List.of("No service is recovered without quorum. A node that runs one pauses it about "
+                    + seconds + " s after the failure, unless it reaches half of the nodes."));
         }
         PveStore store = ha.store(quorate.getFirst());
         ManagerStatus status = store.readManagerStatus();

@@ -41,7 +41,7 @@ final class SharedFilesDemo {
      * Starts pmxcfs and prints the demonstration. If a step is not possible on this machine, it prints why, and fails
      * only if the disk is full.
      *
-     * @param withSteps whether to suggest commands that end the quorum; with HA, they would get the remaining node reset
+     * @param withSteps whether to suggest commands that end the quorum; with HA, they would pause the sample
      */
     void show(boolean withSteps) throws CommandFailure, InterruptedException {
         if (!wanted) {

@@ -14,7 +14,7 @@ import org.quorate.ha.HaTimes;
 import org.quorate.ha.spi.Watchdog;
 
 /**
- * The watchdog of one HA daemon of a local node. It stands for the guard and the device, and its reset kills the node's processes.
+ * The watchdog of one HA daemon, or of the guard, of a local node. Its reset kills the node's processes.
  * It is a process of its own, so that it also fires if the daemon is stopped or killed.
  */
 final class EmulatedWatchdog implements Watchdog {
@@ -40,6 +40,7 @@ final class EmulatedWatchdog implements Watchdog {
     private final ScaledClock clock;
     private final List<String> arguments = new ArrayList<>();
     private @Nullable Process process;
+    private String sent = "";
 
     /**
      * Creates a watchdog that is not armed yet.
@@ -65,25 +66,35 @@ final class EmulatedWatchdog implements Watchdog {
 
     @Override
     public void open() {
+        resetAt(clock.monotonicMillis() + HaTimes.CLIENT_TIMEOUT + HaTimes.DEVICE_TIMEOUT);
+    }
+
+    @Override
+    public void update(long sinceMillis) {
+        HaException.require(process != null, "the emulated watchdog is not open");
+        resetAt(sinceMillis + HaTimes.CLIENT_TIMEOUT + HaTimes.DEVICE_TIMEOUT);
+    }
+
+    boolean isOpen() {
+        return process != null;
+    }
+
+    /** Arms the watchdog, or moves its deadline, which is a time of the HA clock. */
+    void resetAt(long millis) {
         try {
-            List<String> words =
-                    new ArrayList<>(List.of("sh", "-c", SCRIPT, "quorate-watchdog", deadline(clock.monotonicMillis())));
+            String deadline = deadline(millis);
+            if (process != null) {
+                send(deadline);
+                return;
+            }
+            List<String> words = new ArrayList<>(List.of("sh", "-c", SCRIPT, "quorate-watchdog", deadline));
             words.addAll(arguments);
             process = new ProcessBuilder(words)
                     .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
         } catch (IOException failed) {
-            throw new HaException("cannot start the emulated watchdog: " + failed.getMessage(), failed);
-        }
-    }
-
-    @Override
-    public void update(long sinceMillis) {
-        try {
-            send(deadline(sinceMillis));
-        } catch (IOException failed) {
-            throw new HaException("cannot update the emulated watchdog: " + failed.getMessage(), failed);
+            throw new HaException("cannot set the emulated watchdog: " + failed.getMessage(), failed);
         }
     }
 
@@ -92,16 +103,17 @@ final class EmulatedWatchdog implements Watchdog {
         try {
             send("V");
             process = null;
+            sent = "";
         } catch (IOException failed) {
             throw new HaException("cannot close the emulated watchdog: " + failed.getMessage(), failed);
         }
     }
 
-    /** Returns when a real node would be reset. The uptime is read first, so that a pause in here only makes the result earlier. */
-    private String deadline(long sinceMillis) throws IOException {
+    /** The uptime is read first, so that a pause in here only makes the result earlier. */
+    private String deadline(long millis) throws IOException {
         String uptime = Files.readString(Path.of("/proc/uptime"), US_ASCII);
         double now = Double.parseDouble(uptime.substring(0, uptime.indexOf(' ')));
-        long left = sinceMillis + HaTimes.CLIENT_TIMEOUT + HaTimes.DEVICE_TIMEOUT - clock.monotonicMillis();
+        long left = millis - clock.monotonicMillis();
         return Long.toString((long) (now + clock.real(left).toMillis() / 1000.0));
     }
 
@@ -109,8 +121,12 @@ final class EmulatedWatchdog implements Watchdog {
         if (process == null) {
             throw new IOException("it is not open");
         }
-        OutputStream input = process.getOutputStream();
-        input.write((line + "\n").getBytes(US_ASCII));
-        input.flush();
+        // Each line costs the script two processes, and the guard feeds many times a second.
+        if (!line.equals(sent)) {
+            OutputStream input = process.getOutputStream();
+            input.write((line + "\n").getBytes(US_ASCII));
+            input.flush();
+            sent = line;
+        }
     }
 }

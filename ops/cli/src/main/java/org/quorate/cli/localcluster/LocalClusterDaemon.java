@@ -161,6 +161,8 @@ public final class LocalClusterDaemon {
     public Process start(Path launcher) throws IOException {
         Files.createDirectories(state());
         Files.createDirectories(clientSockets());
+        // A new daemon knows of no partition.
+        ha().cutFrom();
         ProcessBuilder builder = new ProcessBuilder(
                 "setsid",
                 launcher.toString(),

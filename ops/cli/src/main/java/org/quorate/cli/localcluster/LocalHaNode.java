@@ -23,13 +23,14 @@ import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.Locks;
+import org.quorate.ha.spi.Machine;
 import org.quorate.ha.store.Members;
 import org.quorate.ha.store.PveLocks;
 import org.quorate.ha.store.PveStore;
 import org.quorate.host.ProcStat;
 
 /**
- * Runs the CRM and the LRM of a local node. They are those of a real node, with the safe policy; only the clock, the watchdog, the driver
+ * Runs the CRM, the LRM and the guard of a local node. They are those of a real node, with the safe policy; only the clock, the watchdog, the driver
  * and the path to the files differ. SIGTERM counts as a shutdown of the node.
  */
 public final class LocalHaNode {
@@ -101,8 +102,12 @@ public final class LocalHaNode {
                 HaHistory.Writer.MANAGER,
                 lrmLog::warn,
                 UUID.randomUUID().toString())) {
+            LocalGuard guard = new LocalGuard(node, clock, driver, new LocalHaLog(node, "guard"));
+            guard.start();
             HaDaemon daemon = HaDaemon.of(
-                    environment(history.recordingCrm(crmLog)), environment(history.recordingLrm(lrmLog)), driver);
+                    environment(history.recordingCrm(crmLog), guard),
+                    environment(history.recordingLrm(lrmLog), guard),
+                    driver);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 daemon.requestExit(ExitReason.SHUTDOWN);
                 Boolean _ = ended.join();
@@ -113,7 +118,7 @@ public final class LocalHaNode {
         }
     }
 
-    private HaEnvironment environment(HaLog log) {
+    private HaEnvironment environment(HaLog log, LocalGuard guard) {
         ClusterFileSystem files =
                 new ScaledLockExpiry(node.files().clusterFileSystem(), clock, Locks.agent(node.name()));
         ClusterView view = new PveClusterView(
@@ -130,6 +135,13 @@ public final class LocalHaNode {
                 new EmulatedWatchdog(node, ProcessHandle.current().pid(), clock),
                 clock,
                 log,
-                RandomSource.seeded(new SecureRandom().nextLong()));
+                RandomSource.seeded(new SecureRandom().nextLong()),
+                guard,
+                new Machine() {
+                    @Override
+                    public String newSecret() {
+                        return UUID.randomUUID().toString();
+                    }
+                });
     }
 }

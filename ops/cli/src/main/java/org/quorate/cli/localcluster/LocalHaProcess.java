@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.host.Subprocess;
 
@@ -39,6 +40,19 @@ public final class LocalHaProcess {
     /** Returns the file to which the sample services of all nodes write. */
     public Path sampleLog() {
         return cluster.resolve("sample.log");
+    }
+
+    /** Has the guard drop the heartbeats to and from these nodes. */
+    public void cutFrom(int... peers) throws IOException {
+        Files.write(cuts(), IntStream.of(peers).mapToObj(Integer::toString).toList());
+    }
+
+    boolean isCutFrom(int peer) throws IOException {
+        return Files.exists(cuts()) && Files.readAllLines(cuts()).contains(Integer.toString(peer));
+    }
+
+    private Path cuts() {
+        return node.directory().resolve("cut-from");
     }
 
     /** Returns whether this node was started with HA. */

@@ -2,6 +2,8 @@ package org.quorate.cli.localcluster;
 
 import java.io.File;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalInt;
@@ -10,7 +12,9 @@ import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.lease.GuardedService;
 import org.quorate.ha.spi.ResourceDriver;
+import org.quorate.host.Subprocess;
 
 /**
  * Runs every {@code systemd:} service of a local node as a sample: a shell loop that appends a line to a shared log each second. The
@@ -26,6 +30,9 @@ final class SampleDriver implements ResourceDriver {
             """;
 
     private final LocalClusterDaemon node;
+
+    /** A real guard kills the manager, which could otherwise finish a start after the containment. */
+    private boolean isContained;
 
     SampleDriver(LocalClusterDaemon node) {
         this.node = node;
@@ -59,7 +66,8 @@ final class SampleDriver implements ResourceDriver {
     }
 
     @Override
-    public void start(String sid) {
+    public synchronized void start(String sid) {
+        HaException.require(!isContained, "the guard has contained the services");
         try {
             Process sample = new ProcessBuilder(
                             "sh", "-c", SCRIPT, NAME, node.directory().toString(), sid)
@@ -87,6 +95,37 @@ final class SampleDriver implements ResourceDriver {
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
             throw new HaException("interrupted while stopping " + sid, stop);
+        }
+    }
+
+    /** Pauses the samples that may be paused, kills the others, and returns the ids of the former. */
+    synchronized Set<String> contain(List<GuardedService> services) {
+        isContained = true;
+        List<String> pausable = new ArrayList<>();
+        for (GuardedService service : services) {
+            if (service.onIsolation().mayPause()) {
+                signal("STOP", service.sid());
+                pausable.add(service.sid());
+            } else {
+                stop(service.sid(), OptionalInt.empty());
+            }
+        }
+        return running(pausable);
+    }
+
+    synchronized void resume(List<GuardedService> services) {
+        services.forEach(service -> signal("CONT", service.sid()));
+        isContained = false;
+    }
+
+    /** Java can only kill. The command fails for a child of the sample that has just exited. */
+    private void signal(String name, String sid) {
+        List<String> words = new ArrayList<>(List.of("sh", "-c", "kill -s " + name + " \"$@\"", "sh"));
+        processesOf(sid).forEach(process -> words.add(Long.toString(process.pid())));
+        try {
+            var _ = Subprocess.run(Subprocess.builder(words), new byte[0], Duration.ofSeconds(10));
+        } catch (IOException failed) {
+            throw new HaException("cannot signal the sample process: " + failed.getMessage(), failed);
         }
     }
 

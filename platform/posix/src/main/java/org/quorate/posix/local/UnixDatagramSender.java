@@ -10,19 +10,19 @@ import org.quorate.posix.libc.NativeSocketLayouts;
  * Sends single datagrams to a Unix socket by its address, without waiting. It is not connected, so the receiver may restart in
  * between.
  */
-final class UnixDatagramSender implements AutoCloseable {
+public final class UnixDatagramSender implements AutoCloseable {
     private static final int FLAGS = NativeSocketLayouts.MSG_DONTWAIT | NativeSocketLayouts.MSG_NOSIGNAL;
 
     private final UnixAddress address;
     private final int fd;
 
-    UnixDatagramSender(UnixAddress address) throws PosixException {
+    public UnixDatagramSender(UnixAddress address) throws PosixException {
         this.address = address;
         this.fd = DescriptorSyscalls.socket(UnixSocket.AF_UNIX, NativeSocketLayouts.SOCK_DGRAM, 0);
     }
 
     /** Sends one datagram. Returns 0 or the error number. */
-    int send(byte[] datagram) {
+    public int send(byte[] datagram) {
         try (Arena arena = Arena.ofConfined()) {
             long result = DescriptorSyscalls.sendTo(
                     fd,
