@@ -9,6 +9,7 @@ open module org.quorate.management {
     requires org.quorate.knet;
     requires org.quorate.clusterfs;
     requires org.quorate.ha;
+    requires org.quorate.ha.daemons;
     requires org.quorate.ipc;
     requires org.quorate.client;
     requires com.fasterxml.jackson.databind;

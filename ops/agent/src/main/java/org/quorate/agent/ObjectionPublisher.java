@@ -3,7 +3,6 @@ package org.quorate.agent;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -25,8 +24,8 @@ final class ObjectionPublisher {
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /** With fewer nodes, a recovery has no choice. An old objection must still end, because it holds up a failback. */
-    private static final int LEAST_NODES = 3;
+    /** A fault holds a recovery, so its repair must be noticed soon. So must the data of a service that has only just started. */
+    private static final Duration SHORT_PAUSE = Duration.ofMinutes(1);
 
     private final ManagedHost host;
     private final ClusterFactsCollector cluster;
@@ -34,6 +33,7 @@ final class ObjectionPublisher {
     private List<Object> examined = List.of();
     private long lookedNanos;
     private long examinedNanos;
+    private boolean followsChange;
 
     /** @param requests changes when somebody has run the preflight, after which the nodes have newer results */
     ObjectionPublisher(ManagedHost host, ClusterFactsCollector cluster, LongSupplier requests) {
@@ -64,16 +64,18 @@ final class ObjectionPublisher {
                         .toList());
         boolean hasChoice = status.fencing != null
                 && !status.services.isEmpty()
-                && Collections.frequency(members.presence().values(), true) >= LEAST_NODES;
+                && members.presence().size() > 1;
+        Duration pause = followsChange || Objections.parse(former).hasFaults() ? SHORT_PAUSE : LONGEST_PAUSE;
         if (!host.name().equals(status.masterNode) || (!hasChoice && former.isEmpty())) {
             examined = List.of();
-        } else if (!inputs.equals(examined) || now - examinedNanos >= LONGEST_PAUSE.toNanos()) {
+        } else if (!inputs.equals(examined) || now - examinedNanos >= pause.toNanos()) {
             ClusterFacts facts = cluster.take(PATIENCE);
             Optional<String> text =
                     StandbyObjections.after(Objections.parse(former), facts).map(Objections::format);
             if (text.isPresent() && !text.get().equals(former)) {
                 host.etcPve().write(FILE, text.get());
             }
+            followsChange = !inputs.equals(examined);
             examined = facts.hasLateAnswer() ? List.of() : inputs;
             examinedNanos = now;
         }

@@ -63,23 +63,29 @@ class ObjectionPublisherTest {
     }
 
     @Test
-    void anIdleClusterIsExaminedEveryTenMinutesAndAfterAMoveOrARequest() throws IOException {
-        assertThat(collectionsIn(25)).isEqualTo(3);
+    void anIdleClusterIsExaminedEveryTenMinutesAndTwiceAfterAMoveOrARequest() throws IOException {
+        assertThat(collectionsIn(25)).isEqualTo(4);
         setStatus("n1", "n3");
         assertThat(collectionsIn(1)).isOne();
+        assertThat(collectionsIn(5)).isOne();
         requests++;
-        assertThat(collectionsIn(1)).isOne();
+        assertThat(collectionsIn(5)).isEqualTo(2);
     }
 
     @Test
-    void onlyTheMasterAsksAndWithTwoMembersOnlyToEndAnObjection() throws IOException {
+    void onlyTheMasterAsksAlsoWithTwoMembers() throws IOException {
         setStatus("n2", "n1");
         assertThat(collectionsIn(11)).isZero();
         setStatus("n1", "n1");
         setMembers(0);
-        assertThat(collectionsIn(1)).isOne();
         node.put(FILE, "");
-        assertThat(collectionsIn(11)).isZero();
+        assertThat(collectionsIn(1)).isOne();
+    }
+
+    @Test
+    void aFaultThatCanHoldARecoveryIsExaminedEveryMinute() throws IOException {
+        node.put(FILE, "replica vm:100 n1 n2 1 it is old\n");
+        assertThat(collectionsIn(5)).isEqualTo(5);
     }
 
     @Test

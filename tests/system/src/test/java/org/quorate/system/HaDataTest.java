@@ -54,9 +54,13 @@ class HaDataTest extends HaLeaseTestBase {
         one.output("ha-manager options " + clusterOptions());
         DIRECTORIES.keySet().forEach(unit -> one.output("systemctl start " + unit));
         one.await(call("store"));
-        assertThat(DIRECTORIES)
-                .allSatisfy((unit, directory) -> assertThat(two.output("ha-manager add " + sidOf(unit) + " 2>&1"))
-                        .contains("It keeps data in /var/lib/" + directory, "on a local disk of " + one));
+        DIRECTORIES.forEach((unit, directory) -> {
+            assertThat(two.output("! ha-manager add " + sidOf(unit) + " 2>&1"))
+                    .contains("it keeps data in /var/lib/" + directory, "on a local disk of " + one);
+            // This leaves the services as an earlier release has added them.
+            one.output("cd /var/lib/%s && touch .quorate-local && ha-manager add %s && rm .quorate-local"
+                    .formatted(directory, sidOf(unit)));
+        });
         awaitStarted(SERVICES, List.of(one));
     }
 
@@ -83,6 +87,26 @@ class HaDataTest extends HaLeaseTestBase {
     }
 
     @Test
+    @MachineTestStep(from = "tenServers", to = "tenServers")
+    @Order(0)
+    void afterAPowerLossRedisWaitsForItsDisk() throws IOException {
+        String sid = sidOf("redis-server");
+        two.await("ha-manager preflight; [ $(grep -c '^local systemd:' /etc/pve/ha/objections) = 20 ]");
+        awaitLeases(List.of(one));
+        one.pullThePlug();
+        awaitHa("the hold", () -> two.run("ha-manager status 2>&1").stdout().contains("accept-stale " + sid));
+        note(two.output("ha-manager explain " + sid));
+        assertThat(two.run("quorate doctor").stdout()).contains("QR-HA-006", "without the data on " + one);
+        assertThat(List.of(two, three))
+                .noneMatch(node -> node.run("systemctl is-active redis-server").succeeded());
+        one.plug();
+        one.bootAgain();
+        awaitStarted(SERVICES, List.of(one));
+        one.await("[ $(redis-cli get key) = value ]");
+        two.output("[ $(grep -c '^local systemd:' /etc/pve/ha/objections) = 20 ]");
+    }
+
+    @Test
     @MachineTestStep(from = "tenServers", to = "sharedData")
     @Order(1)
     void allTenGetAnObjectionOnALocalDiskAndNoneOnSharedStorage() {
@@ -93,11 +117,10 @@ class HaDataTest extends HaLeaseTestBase {
                 .forEach(directory -> assertThat(forecast)
                         .contains("on " + two + ", it would lack the data that it keeps in /var/lib/" + directory));
         assertThat(two.run("quorate doctor").stdout()).contains("QR-HA-047");
-        assertThat(two.output("ha-manager crm-command node-maintenance enable " + one + " --dry-run 2>&1"))
-                .contains(SERVICES.stream()
-                        .map(sid -> "warning: " + sid + " is at risk")
-                        .toList());
-
+        for (String move :
+                List.of("crm-command node-maintenance enable " + one, "relocate " + SERVICES.getFirst() + ' ' + two)) {
+            assertThat(two.output("! ha-manager " + move + " 2>&1")).contains("cannot move service", ".quorate-local");
+        }
         one.output("touch /var/lib/redis/.quorate-local");
         two.await(
                 "{ ha-manager preflight >/tmp/forecast; grep /var/lib/mysql /tmp/forecast && ! grep /var/lib/redis /tmp/forecast; }");
@@ -157,7 +180,8 @@ class HaDataTest extends HaLeaseTestBase {
                 printf '[Service]\\nExecStart=/usr/local/bin/counter\\n' >/etc/systemd/system/counter.service
                 systemctl daemon-reload"""));
         one.network().command("sysctl", "-w", "net.ipv4.ip_nonlocal_bind=1").output();
-        one.output("systemctl start counter && ha-manager add " + sid);
+        one.output("systemctl start counter && cd /opt/tally && touch .quorate-local && ha-manager add " + sid
+                + " && rm .quorate-local");
         String forecast = awaitObjection("it keeps in /opt/tally");
         note(forecast.lines().filter(line -> line.contains("!")).collect(Collectors.joining("\n")));
         assertThat(forecast).contains("it listens on 10.77.0.60", "net.ipv4.ip_nonlocal_bind = 1");

@@ -43,6 +43,14 @@ class HaLeaseKilledDaemonsTest extends HaLeaseTestBase {
                 .as("the pid after %s", fault)
                 .isEqualTo("0\n"));
 
+        BootedMachine healthy = nodes().stream()
+                .filter(node ->
+                        faults.stream().noneMatch(fault -> fault.machine().equals(node)))
+                .findFirst()
+                .orElseThrow();
+        assertThat(healthy.output(
+                        "! ha-manager confirm-off " + faults.getFirst().machine() + " 2>&1"))
+                .contains("the guard of node", "answers");
         // This also starts a daemon that has exited because of the outage, as systemd would have done.
         faults.forEach(fault -> fault.machine().output("systemctl start " + fault.unit()));
         assertOneCluster(one, two, three);

@@ -28,9 +28,11 @@ abstract class HaLeaseTestBase extends HaMachinesTestBase {
 
     /** Waits until each node with services has a lease. A fault before that would be handled by locks. */
     void awaitLeases() {
-        running().stream()
-                .filter(node -> !unitsOn(node).isEmpty())
-                .forEach(node -> node.await(HaTestService.isLeased(node)));
+        awaitLeases(running().stream().filter(node -> !unitsOn(node).isEmpty()).toList());
+    }
+
+    void awaitLeases(List<BootedMachine> withServices) {
+        withServices.forEach(node -> node.await(HaTestService.isLeased(node)));
         // A manager that has only just started waits for the last word of a node that fails now.
         running().forEach(node -> node.await("[ $(ps -o etimes= -p $(" + mainPid("quorate-ha") + ")) -ge 30 ]"));
     }

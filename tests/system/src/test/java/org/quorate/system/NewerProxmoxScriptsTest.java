@@ -176,6 +176,23 @@ class NewerProxmoxScriptsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"false, other, true", "true, other, false", "false, $(hostname -s), false"})
+    void aVirtualMachineNeedsAFenceDeviceOrTheOperatorsWord(boolean isNeverPaused, String fenced, boolean isRefused)
+            throws Exception {
+        write("etc/corosync/corosync.conf", "");
+        write(BIN + "systemctl", "#!/bin/sh\necho loaded\n");
+        write(BIN + "id", "#!/bin/sh\necho 0\n");
+        write(BIN + "systemd-detect-virt", "#!/bin/sh\n[ $# = 1 ]\n");
+        write(
+                BIN + "quorate",
+                "#!/bin/sh\necho \"{\\\"lease_in_vms\\\":%s,\\\"node\\\":\\\"%s\\\"}\"\n"
+                        .formatted(isNeverPaused, fenced));
+        assertThat(run(isRefused ? 1 : 0, "proxmox-ha enable --allow-newer").contains("--lease-in-vms 1"))
+                .isEqualTo(isRefused);
+        assertThat(run(0, "proxmox-ha status")).isEqualTo(isRefused ? "proxmox\n" : "quorate\n");
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "3.1.7-1+deb12u2, 0",
         "3.1.9-2, 0",

@@ -6,7 +6,7 @@ import org.quorate.ha.lease.LeaseTimes;
  * The settings of leases and of the order of guests, which are the section {@code cluster: options} of quorate.cfg.
  *
  * @param usesLeases false if the failover time is {@code off}
- * @param leasesInVirtualMachines whether a virtual machine without a fence device may have a lease
+ * @param leasesInVirtualMachines whether the operator has said that the nodes are never paused, so that their watchdogs count
  * @param guestOrderSeconds for how long a guest waits at most for its turn to start or stop; 0 if the guests have no order
  */
 public record ClusterOptions(

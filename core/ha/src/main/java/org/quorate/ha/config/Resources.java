@@ -103,4 +103,10 @@ public record Resources(SortedMap<String, Resource> bySid, String digest, StartO
     public boolean needsToken(String sid) {
         return ServiceIds.isHostService(sid) || order.onIsolation(sid).mayPause();
     }
+
+    /** Returns whether the service has the requested state {@code started}. */
+    public boolean isWanted(String sid) {
+        Resource resource = bySid().get(sid);
+        return resource != null && resource.state() == RequestedState.STARTED;
+    }
 }

@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.ha.placement.MoveBlocker;
+import org.quorate.ha.placement.StandbyData;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.status.ManagerStatus;
@@ -22,6 +24,7 @@ final class CrmCommands {
     private static final Pattern STOP = Pattern.compile("stop\\s+(\\S+)\\s+(\\S+)");
     private static final Pattern RESTART = Pattern.compile("restart\\s+(\\S+)");
     private static final Pattern CLEANUP = Pattern.compile("cleanup\\s+(\\S+)");
+    private static final Pattern ACCEPT_STALE = Pattern.compile(StandbyData.ACCEPT + "\\s+(\\S+)");
     private static final Pattern MAINTENANCE = Pattern.compile("(en|dis)able-node-maintenance\\s+(\\S+)");
     private static final Pattern DISARM = Pattern.compile("disarm-ha\\s+(freeze|ignore)");
 
@@ -50,6 +53,8 @@ final class CrmCommands {
             find(line, command.group(1)).ifPresent(entry -> restart(line, command.group(1), entry));
         } else if (command.usePattern(CLEANUP).matches()) {
             find(line, command.group(1)).ifPresent(entry -> cleanUp(line, command.group(1), entry));
+        } else if (command.usePattern(ACCEPT_STALE).matches()) {
+            find(line, command.group(1)).ifPresent(entry -> acceptStale(line, command.group(1), entry));
         } else if (command.usePattern(MAINTENANCE).matches()) {
             maintenance(command.group(1).equals("en"), command.group(2));
         } else if (command.usePattern(DISARM).matches()) {
@@ -110,6 +115,19 @@ final class CrmCommands {
         }
     }
 
+    /** The command ends with the state of its entry, so it says nothing about a later loss. */
+    private void acceptStale(String line, String sid, ServiceEntry entry) {
+        if (entry.state != ServiceState.RECOVERY) {
+            log.error("crm command error - service does not wait for a recovery: " + line);
+            return;
+        }
+        log.warn("got crm command: " + line);
+        Stream.concat(Stream.of(sid), round.selector.rules().positivePartners(sid).stream())
+                .flatMap(each -> Stream.ofNullable(status.services.get(each)))
+                .filter(each -> each.state == ServiceState.RECOVERY)
+                .forEach(each -> each.command = List.of(StandbyData.ACCEPT));
+    }
+
     private void move(MoveCommand move) {
         String line = move.describe();
         String sid = move.sid();
@@ -124,7 +142,11 @@ final class CrmCommands {
             } else if (!round.reports.canHost(sid, target)) {
                 log.error("crm command error - the LRM of the node is not ready to run the service: " + line);
             } else {
-                requestMove(move);
+                round.data
+                        .fault(sid, target)
+                        .ifPresentOrElse(
+                                fault -> log.error("crm command error - " + fault + ": " + line),
+                                () -> requestMove(move));
             }
         });
     }

@@ -14,6 +14,7 @@ import org.quorate.ha.config.Resources;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.placement.NodeSelector;
+import org.quorate.ha.placement.StandbyData;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
@@ -36,6 +37,7 @@ final class Round {
     final SortedMap<String, Resource> resources;
     final Resources configured;
     final NodeSelector selector;
+    final StandbyData data;
     final FailureAvoidance avoidance;
     final LeaseMode leases;
 
@@ -68,7 +70,8 @@ final class Round {
         this.reports = reports;
         this.settings = settings;
         this.resources = resources;
-        avoidance = new FailureAvoidance(selector, reports, env.store().readObjections());
+        data = new StandbyData(selector.status(), selector.rules(), env.store().readObjections(), configured::isWanted);
+        avoidance = new FailureAvoidance(selector, reports, data);
         this.selector = avoidance.strictSelector();
         log = env.log();
         status = selector.status();

@@ -12,6 +12,7 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.placement.NodeSelector;
+import org.quorate.ha.placement.StandbyData;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.status.FailureReport;
@@ -432,6 +433,7 @@ final class ServiceSteps {
             moveTo(selected.get(), preference);
             return;
         }
+        noteHold(selected.isEmpty() && !round.status.isOnline(entry.node));
         if (preference == NodeSelector.Preference.NEXT && selected.isEmpty()) {
             log.warn("Start Error Recovery: Tried all available nodes for service '" + sid
                     + "', retry start on current node. Tried nodes: " + failedNodes());
@@ -444,6 +446,16 @@ final class ServiceSteps {
         if (result.isPresent()) {
             // A new uid makes the LRM check the service again.
             entry.uid = Round.newUid(round.env);
+        }
+    }
+
+    /** Records whether only the data on the other nodes keeps the service where it is. The event raises an alert. */
+    private void noteHold(boolean lacksNode) {
+        boolean wasHeld = !entry.hold.isEmpty();
+        entry.hold = lacksNode ? round.avoidance.hold(sid, entry) : "";
+        if (!wasHeld && !entry.hold.isEmpty() && entry.state == ServiceState.RECOVERY) {
+            round.env.event(
+                    HaEvent.Kind.SERVICE_FAILED, sid, entry.node, StandbyData.explainHold(sid, entry.node, entry.hold));
         }
     }
 
@@ -516,9 +528,10 @@ final class ServiceSteps {
             return;
         }
         Optional<String> selected = round.select(sid, entry, NodeSelector.Preference.BEST);
+        noteHold(selected.isEmpty());
         if (selected.isEmpty()) {
             log.error("recovering service '" + sid + "' from fenced node '" + entry.node
-                    + "' failed, no recovery node found");
+                    + "' failed, no recovery node found" + (entry.hold.isEmpty() ? "" : " - " + entry.hold));
             stopIfDisabled();
             return;
         }

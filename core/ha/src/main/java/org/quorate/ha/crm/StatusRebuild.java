@@ -133,6 +133,9 @@ final class StatusRebuild {
             return false;
         }
         GuardReport guard = round.reports.of(node).guard();
+        if (leases.mayBePaused(guard) && (guard == null || guard.state().isArmed())) {
+            return false;
+        }
         if (guard == null) {
             return true;
         }

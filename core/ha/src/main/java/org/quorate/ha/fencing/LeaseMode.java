@@ -318,6 +318,16 @@ public final class LeaseMode {
                 .orElse(OptionalInt.empty());
     }
 
+    /**
+     * Returns whether a hypervisor may have paused the node together with its watchdog, so that no time proves its reset. A node that does
+     * not say what it is counts as being like this one.
+     */
+    public boolean mayBePaused(@Nullable GuardReport report) {
+        LeaseReport lease = report == null ? null : report.lease();
+        return !options.leasesInVirtualMachines()
+                && (lease == null ? env.machine().isVirtual() : lease.isVirtual());
+    }
+
     /** Returns whether the node's guard answers this node's. */
     public boolean isHeard(String node) {
         return isAmong(node, GuardStatus::heard);

@@ -165,6 +165,10 @@ public final class TakeoverJudge {
         if (!isGuarded(status, lock) || hasUnknown) {
             return Optional.of(FenceWait.UNGUARDED);
         }
+        // The hypervisor has paused the node for a snapshot. It would continue its services after their recovery.
+        if (leases.mayBePaused(guard)) {
+            return Optional.of(FenceWait.VIRTUAL_MACHINE);
+        }
         // Only the time up to the master's last renewal counts. A master that was paused or cut off since then has old
         // files, and would count a time in which the node may have been given its services back by a successor.
         return asOfMillis - lock.sinceMillis() >= HaTimes.RESET_BOUND

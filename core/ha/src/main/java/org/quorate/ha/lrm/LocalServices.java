@@ -2,6 +2,7 @@ package org.quorate.ha.lrm;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,10 @@ final class LocalServices {
     private SortedMap<String, Boolean> probes = new TreeMap<>();
     private StrayReport strays = StrayReport.NONE;
     private Set<String> absent = Set.of();
+
+    /** The fencing token with which each service was last assigned to this node, as long as it may run here. */
+    private final Map<String, Long> ownTokens = new HashMap<>();
+
     private long inventoryTerm;
     private SortedSet<String> inventory = new TreeSet<>();
 
@@ -166,6 +171,12 @@ final class LocalServices {
             driver.block(units);
         }
         examine(foreign);
+        ownTokens.keySet().retainAll(strays.sids());
+        status.services.forEach((sid, entry) -> {
+            if (entry.runState != RunState.PROBING && entry.staysOn(env.node())) {
+                ownTokens.put(sid, entry.token);
+            }
+        });
         return !resources.isEmpty();
     }
 
@@ -194,9 +205,15 @@ final class LocalServices {
                 // The files were rolled back, and give the service to its former node. That node starts nothing that is
                 // reported here.
                 found.add(sid);
-                // A guest may have begun to migrate here since the status was read, so it is stopped only at the second
-                // look.
-                if (!busy && (ServiceIds.isHostService(sid) || strays.sids().contains(sid))) {
+                if (!busy && entry.token > ownTokens.getOrDefault(sid, Long.MAX_VALUE)) {
+                    // The node was paused, or wrongly confirmed off. A clean stop would write to the data of the new
+                    // instance.
+                    env.log().warn("killing service '" + sid + "', which node '" + entry.node + "' has taken over");
+                    queue.add(Job.stop(sid, "0"));
+                } else if (!busy
+                        && (ServiceIds.isHostService(sid) || strays.sids().contains(sid))) {
+                    // A guest may have begun to migrate here since the status was read, so it is stopped only at the
+                    // second look.
                     env.log().warn("service '" + sid + "' runs here, but belongs to node '" + entry.node + "'");
                     queue.add(Job.stop(sid));
                 }

@@ -30,6 +30,7 @@ import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.RunState;
+import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 
 /**
@@ -479,24 +480,27 @@ public final class Lrm implements LrmDaemon {
     }
 
     /**
-     * Lets a shutdown with the policy {@code migrate} go on if only containers are left that could not move. Their move has interrupted
-     * them anyway, and a failover needs none of the checks of a migration. A VM runs on, and blocks the shutdown as under Proxmox.
+     * Lets a shutdown with the policy {@code migrate} go on if only containers are left that could not move, and services whose data is
+     * here. The move has interrupted such a container anyway, and a failover needs none of the checks of a migration. A VM runs on, and
+     * blocks the shutdown as under Proxmox.
      */
-    private void leaveStuckContainersToFailover() {
+    private void leaveStuckServicesToFailover() {
         if (exit instanceof Exit.Draining draining && !draining.isRestart() && !stopsServices()) {
             long stuck = status.servicesOn(node).entrySet().stream()
                     .filter(each ->
-                            FailedMove.interrupts(each.getKey()) && each.getValue().state == ServiceState.STARTED)
-                    .map(each -> each.getValue().failedMove)
-                    .filter(move -> move != null && move.count() > 0)
+                            each.getValue().state == ServiceState.STARTED && isStuck(each.getKey(), each.getValue()))
                     .count();
             if (stuck > 0 && stuck == activeServices() && hasNothingToMove()) {
-                log.notice(
-                        "the remaining containers cannot move, so they are stopped, and recovered when this node has left");
+                log.notice("the remaining services cannot move, so they are stopped, and left to the recovery");
                 exit = new Exit.Draining(new ExitPlan(mode, true), false, draining.sinceMillis());
                 queue.forgetFailedStops();
             }
         }
+    }
+
+    private static boolean isStuck(String sid, ServiceEntry entry) {
+        FailedMove move = entry.failedMove;
+        return !entry.hold.isEmpty() || (FailedMove.interrupts(sid) && move != null && move.count() > 0);
     }
 
     /** The master orders the moves in the round in which it records the maintenance. What it leaves here has no other node. */
@@ -743,7 +747,7 @@ public final class Lrm implements LrmDaemon {
         if (!read()) {
             return false;
         }
-        leaveStuckContainersToFailover();
+        leaveStuckServicesToFailover();
         boolean isDrained = ends(ExitDecision::next);
         write();
         return isDrained;

@@ -37,6 +37,11 @@ public record NodeSelector(
         NEXT
     }
 
+    /** Returns a selector that takes a node for a service only if the filter accepts that too. */
+    public NodeSelector restrictedTo(BiPredicate<String, String> isAccepted) {
+        return new NodeSelector(status, rules, usage, canHost.and(isAccepted));
+    }
+
     /** Returns the node, or nothing if the rules leave none. */
     public Optional<String> select(String sid, ServiceEntry entry, boolean failback, Preference preference) {
         SortedMap<String, Integer> allowed = allowedNodes(sid, preference == Preference.STAY ? entry.node : "");

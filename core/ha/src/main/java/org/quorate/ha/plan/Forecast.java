@@ -77,8 +77,9 @@ public final class Forecast {
     }
 
     /**
-     * Returns the node on which each service would be started once this node has been lost and fenced. A service that
-     * would stay down is left out. Whether the node can be fenced, and quorum kept, is not examined.
+     * Returns the node on which each service would be started once this node has been lost and fenced. That is the lost node itself
+     * for a service that would wait for its data. Any other that would stay down is left out. Whether the node can be fenced, and quorum
+     * kept, is not examined.
      *
      * @param readFile reads a file of the cluster, and gives the same answer each time
      * @throws HaException if a file cannot be read or is damaged
@@ -103,9 +104,9 @@ public final class Forecast {
         Map<String, String> targets = new TreeMap<>();
         outcome(readFile, Map.of(PveStore.MANAGER_STATUS, ManagerStatusJson.format(status)), rest, 1)
                 .forEach((sid, entry) -> {
-                    if (affected.containsKey(sid)
-                            && !entry.node.equals(lost)
-                            && (entry.state == ServiceState.STARTED || entry.state.isMove())) {
+                    boolean isRecovered =
+                            !entry.node.equals(lost) && (entry.state == ServiceState.STARTED || entry.state.isMove());
+                    if (affected.containsKey(sid) && (isRecovered || !entry.hold.isEmpty())) {
                         targets.put(sid, Objects.requireNonNullElse(entry.target, entry.node));
                     }
                 });

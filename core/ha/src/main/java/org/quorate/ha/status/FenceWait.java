@@ -12,6 +12,7 @@ public enum FenceWait implements Keyword {
     POWER("its fence device is about to switch it off"),
     POWER_FAILED("its fence device has failed to switch it off"),
     NO_RESET("no watchdog is certain to reset it"),
+    VIRTUAL_MACHINE("it is a virtual machine, which may only be paused"),
     LEASE_UNPROVEN("too few guards confirm that its lease has expired"),
     UNGUARDED("it may run services that no watchdog guards"),
     NO_TAKEOVER("both sides of a partition can have quorum, so its watchdog proves nothing"),

@@ -31,7 +31,7 @@ public final class ManagerStatusJson {
             "quorate");
     private static final Set<String> ENTRY_MEMBERS =
             Set.of(("state node uid target timeout cmd migrate-options failed_nodes maintenance_node running"
-                            + " quorate token failing cleanups restarts hangs failed_move")
+                            + " quorate token failing cleanups restarts hangs failed_move hold")
                     .split(" "));
 
     private ManagerStatusJson() {}
@@ -109,6 +109,7 @@ public final class ManagerStatusJson {
         entry.cleanups = json.path("cleanups").asInt();
         entry.restarts = json.path("restarts").asInt();
         entry.hangs = Json.numbers(json.path("hangs"));
+        entry.hold = NotUnderstood.printable(json.path("hold").asText());
         JsonNode move = json.path("failed_move");
         if (move.isObject()) {
             entry.failedMove = new FailedMove(
@@ -152,7 +153,8 @@ public final class ManagerStatusJson {
             return text;
         }
         root.path("service_status")
-                .forEach(entry -> ((ObjectNode) entry).retain(ENTRY_MEMBERS).remove(List.of("failed_move", "hangs")));
+                .forEach(entry ->
+                        ((ObjectNode) entry).retain(ENTRY_MEMBERS).remove(List.of("failed_move", "hangs", "hold")));
         if (root.path("quorate") instanceof ObjectNode own) {
             own.remove("not_understood");
         }
@@ -246,6 +248,7 @@ public final class ManagerStatusJson {
             json.put("restarts", entry.restarts);
         }
         Json.putNumbers(json, "hangs", entry.hangs);
+        Json.putUnlessEmpty(json, "hold", entry.hold);
         FailedMove move = entry.failedMove;
         if (move != null) {
             json.putObject("failed_move")

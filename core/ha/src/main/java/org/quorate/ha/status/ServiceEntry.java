@@ -71,6 +71,9 @@ public final class ServiceEntry {
     /** The {@link GuestReport#hangs} of all nodes, so that their limit outlasts a move and the restart of an LRM. */
     public List<Long> hangs = List.of();
 
+    /** What is wrong with the data on the other nodes, if that keeps the service from a recovery or on a node in maintenance. */
+    public String hold = "";
+
     public ServiceEntry(ServiceState state, String node, String uid) {
         this.state = state;
         this.node = node;
@@ -95,6 +98,7 @@ public final class ServiceEntry {
         copy.restarts = restarts;
         copy.failedMove = failedMove;
         copy.hangs = hangs;
+        copy.hold = hold;
         return copy;
     }
 
@@ -107,6 +111,7 @@ public final class ServiceEntry {
         unknownMembers = Map.of();
         running = false;
         isFailing = false;
+        hold = "";
     }
 
     /** Returns the options of the pending command. Release 1.1.1 has left an empty text in their place. */

@@ -319,7 +319,7 @@ public final class PveStore implements HaStore {
         try {
             return Objections.parse(text(OBJECTIONS));
         } catch (HaException unreadable) {
-            // A preference must not hold up a recovery.
+            // What is not known must not hold up a recovery.
             warnings.accept("the preflight's objections are ignored - " + unreadable.getMessage());
             return Objections.parse("");
         }

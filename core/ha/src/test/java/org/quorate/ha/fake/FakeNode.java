@@ -250,7 +250,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
         }
         if (clientTable.mayFeed(now)) {
             fedAt = now;
-        } else if (powered && now - fedAt > HaTimes.DEVICE_TIMEOUT) {
+        } else if (powered && hasWatchdog && now - fedAt > HaTimes.DEVICE_TIMEOUT) {
             resets++;
             powerOff();
         }

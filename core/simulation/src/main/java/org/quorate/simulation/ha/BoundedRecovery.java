@@ -237,8 +237,15 @@ public final class BoundedRecovery {
                 && members.stream().allMatch(HaMachine::isRingQuorate)
                 && members.stream().noneMatch(HaMachine::awaitsNewerFiles)
                 && !all.operator().hasDisarmed()
-                && !members.stream().allMatch(all.operator()::hasDrained)
+                && members.stream().anyMatch(each -> !all.operator().hasDrained(each) && !lacksData(each, service))
                 && SimulatedOperator.isConfiguredAsStarted(service, members.getFirst());
+    }
+
+    /** Returns whether the files say now that the machine's replica is overdue, and the service may still belong to its source. */
+    private boolean lacksData(HaMachine machine, ModelService service) {
+        return all.machines().stream()
+                .filter(home -> owns(home, service) || suspectsOf(service).contains(home))
+                .anyMatch(home -> ObservedReplicas.isOverdue(service, home.name(), machine.name(), machine));
     }
 
     /**
@@ -265,6 +272,10 @@ public final class BoundedRecovery {
             boolean isOwner = owns(machine, service);
             boolean mayHaveIt = isOwner || all.hazards().isUnheard(machine);
             if (all.hazards().isPromiseUnknown(machine) || (mayHaveIt && (machine.isDetached() || !trustsWatchdogs))) {
+                return true;
+            }
+            if (mayHaveIt && all.mayPauseMachines() && (!all.hasFenceDevices() || machine.isFenceDeviceBroken())) {
+                all.hazards().on(UnsafeSchedule.SUSPENDED_NODE);
                 return true;
             }
             if (isOwner && hasUnprovableLease(machine)) {

@@ -21,8 +21,9 @@ public record HaSetup(
         Shutdown shutdown,
         List<Service> services,
         @Nullable LeaseSetup leases) {
-    /** The policy of real nodes, without any service. */
-    public static final HaSetup DEFAULT = new HaSetup(HaPolicy.SAFE, false, Shutdown.CONDITIONAL, List.of(), null);
+    /** The policy and the guards of real nodes, without any service. */
+    public static final HaSetup DEFAULT =
+            new HaSetup(HaPolicy.SAFE, false, Shutdown.CONDITIONAL, List.of(), LeaseSetup.DEFAULT);
 
     /** The shutdown policies (spec 75 §7.4). */
     public enum Shutdown {
@@ -39,13 +40,13 @@ public record HaSetup(
      * @param nodeId where it runs at first
      * @param isManaged whether it is added to HA as soon as the cluster can write
      * @param onIsolation what a guard does with it
-     * @param isPausable whether the guard can show that nothing of it reaches shared storage while it is paused
+     * @param isPausable whether the guard can show that nothing of a unit reaches shared storage while it is paused
      */
     public record Service(String id, int nodeId, boolean isManaged, OnIsolation onIsolation, boolean isPausable) {
         private static final Pattern ID =
                 Pattern.compile("(vm|ct):[1-9][0-9]{2,8}|systemd:[a-z][a-z0-9-]{0,63}\\.service");
 
-        /** Creates a service that a guard pauses. */
+        /** Creates a service with the default containment. */
         public Service(String id, int nodeId, boolean isManaged) {
             this(id, nodeId, isManaged, OnIsolation.AUTO, true);
         }
@@ -58,6 +59,7 @@ public record HaSetup(
 
     public HaSetup {
         services = List.copyOf(services);
+        leases = policy == HaPolicy.PROXMOX ? null : leases;
     }
 
     /** Returns a copy with a guest on each of the nodes, and a unit on the first. */

@@ -59,6 +59,7 @@ public final class HaSimulation {
     private final ConfigurationFiles configurations;
     private final MembershipChanges membership;
     private final Backup backup = new Backup(this);
+    private final ObservedReplicas replicas = new ObservedReplicas(this);
     private final Map<HaMachine, Contact> contacts = new LinkedHashMap<>();
     private final PromisedTimes times = new PromisedTimes(this);
     private final Hazards hazards = new Hazards(this);
@@ -226,6 +227,20 @@ public final class HaSimulation {
     boolean hasVirtualMachines() {
         LeaseSetup leases = setup.leases();
         return leases != null && leases.isVirtual();
+    }
+
+    boolean isSaidNeverToPause() {
+        LeaseSetup leases = setup.leases();
+        return leases != null && leases.isNeverPaused();
+    }
+
+    /** Returns whether the silence of a machine may only be a pause, for all that the others know. */
+    boolean mayPauseMachines() {
+        return hasVirtualMachines() && !isSaidNeverToPause();
+    }
+
+    public ObservedReplicas replicas() {
+        return replicas;
     }
 
     WorkingGroup group() {

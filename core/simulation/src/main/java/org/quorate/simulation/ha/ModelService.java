@@ -66,7 +66,7 @@ public final class ModelService {
                 (1 + random.nextInt(LONGEST_START_MILLIS)) * MILLI,
                 (1 + random.nextInt(LONGEST_STOP_MILLIS)) * MILLI,
                 (1 + random.nextInt(LONGEST_COPY_MILLIS)) * MILLI);
-        isPausable = declared.isPausable();
+        isPausable = declared.isPausable() && ServiceIds.isHostService(declared.id());
         id = declared.id();
         onIsolation = declared.onIsolation();
         this.all = all;

@@ -52,7 +52,7 @@ final class PromisedTimes {
         CorosyncConf conf = all.configurations().newest();
         // A virtual machine gets a lease only if a fence device can end it, or if that lease never ends.
         boolean hasLeases =
-                conf.allowsLeases() && (!all.hasVirtualMachines() || all.hasFenceDevices() || conf.isTwoNode());
+                conf.allowsLeases() && (!all.mayPauseMachines() || all.hasFenceDevices() || conf.isTwoNode());
         boolean isWhole = all.group().members().size() == members.size()
                 && !all.operator().hasDisarmed();
         boolean doDevicesWork = all.hasFenceDevices();

@@ -150,7 +150,11 @@ final class SimulatedHaProcess {
         }
 
         @Override
-        public void event(HaEvent event) {}
+        public void event(HaEvent event) {
+            if (event.kind() == HaEvent.Kind.SERVICE_RECOVERED && all.setup().policy() == HaPolicy.SAFE) {
+                all.replicas().onRecovery(all.service(event.sid()), all.machine(nodeId), event.node());
+            }
+        }
 
         @Override
         public void notifyFencing(String node, boolean succeeded, String text) {}

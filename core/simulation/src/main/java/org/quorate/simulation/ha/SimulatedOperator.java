@@ -109,9 +109,9 @@ public final class SimulatedOperator {
 
     private void writeOptions(SimulatedMount mount) {
         StringBuilder text = new StringBuilder();
-        if (!failoverTime.isEmpty()) {
-            text.append("cluster: options\n\tfailover-time " + failoverTime + "\n\n");
-        }
+        String options = (failoverTime.isEmpty() ? "" : "\tfailover-time " + failoverTime + "\n")
+                + (all.isSaidNeverToPause() ? "\tlease-in-vms 1\n" : "");
+        text.append(options.isEmpty() ? "" : "cluster: options\n" + options + "\n");
         for (ModelService service : all.services()) {
             if (service.isGuest() && !isolationLine(service).isEmpty()) {
                 text.append("guest: " + service.name() + "\n" + isolationLine(service) + "\n");
@@ -121,9 +121,7 @@ public final class SimulatedOperator {
     }
 
     private static String isolationLine(ModelService service) {
-        return service.onIsolation() == OnIsolation.AUTO && !service.isContainer()
-                ? ""
-                : "\ton-isolation " + word(service.onIsolation()) + "\n";
+        return service.onIsolation() == OnIsolation.AUTO ? "" : "\ton-isolation " + word(service.onIsolation()) + "\n";
     }
 
     /** Sets the failover time in seconds, or turns leases off with 0. The default time removes the setting. */
@@ -172,7 +170,7 @@ public final class SimulatedOperator {
         });
     }
 
-    private void configure(Consumer<SimulatedMount> writer) {
+    void configure(Consumer<SimulatedMount> writer) {
         all.threads().start(() -> {
             while (!isClusterSetUp) {
                 all.threads().current().sleep(RETRY_NANOS);

@@ -61,8 +61,7 @@ public final class DifferentialRun {
     /** Returns a scenario with HA as Proxmox's daemons would meet it, which have no guards and use no fence devices. */
     public static Scenario underProxmox(Scenario scenario) {
         HaSetup ha = requireNonNull(scenario.setup().ha());
-        return scenario.withSetup(
-                        scenario.setup().withHa(ha.withPolicy(HaPolicy.PROXMOX).withLeases(null)))
+        return scenario.withSetup(scenario.setup().withHa(ha.withPolicy(HaPolicy.PROXMOX)))
                 .withSteps(scenario.steps().stream()
                         .filter(step -> appliesToProxmox(step.action()))
                         .toList());

@@ -1,6 +1,7 @@
 package org.quorate.simulation.scenario;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.simulation.ha.Backup;
 import org.quorate.simulation.ha.CallKind;
@@ -125,6 +126,23 @@ final class HaScenarioActions {
         public String text() {
             return ScenarioKeywords.of(daemon) + " " + nodeId + " pauses before " + ScenarioKeywords.of(kind) + " "
                     + count;
+        }
+    }
+
+    /** Has the preflight find the replicas of a service overdue on these nodes, and fresh on the others. */
+    record Replicas(String serviceId, List<Integer> nodeIds) implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            ha.replicas().observe(ha.service(serviceId), nodeIds);
+        }
+
+        @Override
+        public String text() {
+            return "replicas " + serviceId
+                    + (nodeIds.isEmpty()
+                            ? " fresh"
+                            : " overdue on "
+                                    + nodeIds.stream().map(String::valueOf).collect(Collectors.joining(",")));
         }
     }
 

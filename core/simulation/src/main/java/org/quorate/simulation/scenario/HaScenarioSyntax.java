@@ -32,6 +32,7 @@ final class HaScenarioSyntax {
             "reboot",
             "service",
             "migrate",
+            "replicas",
             "maintenance",
             "disarm",
             "arm",
@@ -79,6 +80,12 @@ final class HaScenarioSyntax {
         if (line.accept("leases")) {
             return setup.withLeases(leases);
         }
+        if (line.accept("no-guards")) {
+            return setup.withLeases(null);
+        }
+        if (line.accept("lease-in-vms")) {
+            return setup.withLeases(leases.neverPaused());
+        }
         if (line.accept("no-guard")) {
             return setup.withLeases(leases.withoutGuardOn(line.node(nodes)));
         }
@@ -88,9 +95,10 @@ final class HaScenarioSyntax {
         if (line.accept("virtual-machines")) {
             return setup.withLeases(leases.onVirtualMachines());
         }
-        return setup.withPolicy(line.choice(
-                HaPolicy.class,
-                "shutdown, locks, leases, no-guard, fence-devices, virtual-machines, or a fencing policy"));
+        return setup.withPolicy(
+                line.choice(
+                        HaPolicy.class,
+                        "shutdown, locks, leases, no-guard, no-guards, fence-devices, virtual-machines, lease-in-vms, or a fencing policy"));
     }
 
     private static HaSetup.Service readService(ScenarioLineReader line, HaSetup setup, NodeNumbers nodes)
@@ -124,8 +132,11 @@ final class HaScenarioSyntax {
             text.append("ha shutdown " + ScenarioKeywords.of(setup.shutdown()) + "\n");
         }
         LeaseSetup leases = setup.leases();
-        if (leases != null) {
-            text.append(leases.hasFenceDevices() ? "ha leases\nha fence-devices\n" : "ha leases\n");
+        if (leases == null) {
+            text.append("ha no-guards\n");
+        } else {
+            text.append(leases.hasFenceDevices() ? "ha fence-devices\n" : "");
+            text.append(leases.isNeverPaused() ? "ha lease-in-vms\n" : "");
             text.append(leases.isVirtual() ? "ha virtual-machines\n" : "");
             leases.unguarded().forEach(node -> text.append("ha no-guard " + node + "\n"));
         }
@@ -150,7 +161,7 @@ final class HaScenarioSyntax {
             throws ScenarioSyntaxException {
         HaSetup setup = required(line, given);
         if (setup.leases() == null && ACTIONS_OF_LEASES.contains(line.peek())) {
-            throw line.error("'" + line.peek() + "' needs guards; add the line 'ha leases' before it");
+            throw line.error("'" + line.peek() + "' needs guards, which 'ha no-guards' and 'ha proxmox' remove");
         }
         String verb = line.word("an action");
         return switch (verb) {
@@ -196,6 +207,15 @@ final class HaScenarioSyntax {
                 String id = serviceId(line, setup);
                 line.expect("to");
                 yield new HaScenarioActions.Migrate(id, line.node(nodes));
+            }
+            case "replicas" -> {
+                String id = serviceId(line, setup);
+                if (line.accept("fresh")) {
+                    yield new HaScenarioActions.Replicas(id, List.of());
+                }
+                line.expect("overdue");
+                line.expect("on");
+                yield new HaScenarioActions.Replicas(id, line.nodes(nodes));
             }
             case "watchdog" -> {
                 int node = line.node(nodes);

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 /** Reads the first table of the guarantees page. It refuses any heading or wording that the test could not check. */
 final class GuaranteesTable {
     private static final Path PAGE = Path.of("../../docs/operating/guarantees.md");
-    private static final Pattern CELL = Pattern.compile("(.+); (runs once|can run twice); back in (\\d+) s");
+    private static final Pattern CELL =
+            Pattern.compile("(.+); (runs once|can run twice); back in (\\d+) s( with `confirm-off`)?");
 
     private GuaranteesTable() {}
 
@@ -58,7 +59,13 @@ final class GuaranteesTable {
         }
     }
 
-    record Cell(Cluster cluster, Fault fault, Writes writes, boolean canRunTwice, double backSeconds) {
+    record Cell(
+            Cluster cluster,
+            Fault fault,
+            Writes writes,
+            boolean canRunTwice,
+            double backSeconds,
+            boolean needsOperator) {
         @Override
         public String toString() {
             return cluster + ", " + fault;
@@ -111,7 +118,8 @@ final class GuaranteesTable {
                 fault,
                 find(Writes.values(), each -> each.words, claims.group(1)),
                 claims.group(2).equals("can run twice"),
-                Integer.parseInt(claims.group(3)));
+                Integer.parseInt(claims.group(3)),
+                claims.group(4) != null);
     }
 
     private static <T> T find(T[] known, Function<T, String> wording, String text) {

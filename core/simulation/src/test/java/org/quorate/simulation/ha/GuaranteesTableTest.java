@@ -83,8 +83,7 @@ final class GuaranteesTableTest {
                 .isLessThanOrEqualTo(scenario.areOthersOff() ? Writes.SURVIVE : cell.writes());
         assertThat(outcome.hasRunTwice() && !mayRunTwice).as(what).isFalse();
         assertThat(outcome.backSeconds().orElse(0)).as(what).isLessThanOrEqualTo(cell.backSeconds());
-        // The page says that a resumed VM is reset after about 70 s.
-        assertThat(outcome.overlapSeconds()).as(what).isLessThanOrEqualTo(75);
+        assertThat(scenario.needsOperator()).as(what).isEqualTo(cell.needsOperator());
         return outcome;
     }
 
@@ -124,6 +123,7 @@ final class GuaranteesTableTest {
                 .allSatisfy(cell -> assertThat(cell.backSeconds())
                         .as(cell.toString())
                         .isEqualTo(derivedSeconds(cell.cluster(), cell.fault())))
+                .allMatch(cell -> !cell.canRunTwice() || cell.fault() == Fault.FORCED_QUORUM)
                 .extracting(Cell::toString)
                 .doesNotHaveDuplicates();
     }
@@ -169,7 +169,10 @@ final class GuaranteesTableTest {
             observed.ha().machines().stream()
                     .filter(each -> each != missing)
                     .forEach(each -> observed.take("start " + each.nodeId()));
-
+            if (cluster == Cluster.VIRTUAL_MACHINES) {
+                observed.runFor(110_000);
+                observed.take("confirm-off " + missing.nodeId());
+            }
             double back = observed.awaitServices(sinceNanos);
             System.out.println(cluster + ", one node stays off: " + back + " s");
             assertThat(back).isBetween(100.0, (double) seconds);

@@ -30,9 +30,10 @@ final class HaScripts {
         return run(parseAsItIs(script));
     }
 
+    /** The nodes have guards only if the script asks for them, because many of the scripts are about locks. */
     static Scenario parseAsItIs(String script) {
         try {
-            return ScenarioParser.parse("traffic none\n" + script);
+            return ScenarioParser.parse("traffic none\nha no-guards\n" + script);
         } catch (ScenarioSyntaxException wrong) {
             throw new IllegalArgumentException("line " + wrong.line() + ": " + wrong.getMessage(), wrong);
         }

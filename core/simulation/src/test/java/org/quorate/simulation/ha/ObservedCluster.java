@@ -242,10 +242,6 @@ final class ObservedCluster {
         return ha.hasRunTwice() || overlapNanos > 0;
     }
 
-    double overlapSeconds() {
-        return (double) overlapNanos / SECOND;
-    }
-
     // ---- the operator
 
     /**

@@ -31,7 +31,7 @@ record TableScenario(Cluster cluster, Fault fault, int number, int watchSeconds)
             """;
 
     /** @param backSeconds empty if the run has no failover to time */
-    record Outcome(Writes writes, boolean hasRunTwice, OptionalDouble backSeconds, double overlapSeconds) {}
+    record Outcome(Writes writes, boolean hasRunTwice, OptionalDouble backSeconds) {}
 
     private boolean hitsMaster() {
         return number % 2 == 0;
@@ -91,7 +91,7 @@ record TableScenario(Cluster cluster, Fault fault, int number, int watchSeconds)
             observed.writeOnEachNode(true);
             observed.runFor(1_000);
             Writes writes = observed.repair(watchSeconds);
-            return new Outcome(writes, observed.hasRunTwice(), back, observed.overlapSeconds());
+            return new Outcome(writes, observed.hasRunTwice(), back);
         });
     }
 
@@ -112,7 +112,7 @@ record TableScenario(Cluster cluster, Fault fault, int number, int watchSeconds)
         long sinceNanos = observed.nowNanos();
         // The fence device of a machine that hangs reports it as on, which makes the failover slower.
         observed.take(isSecondForm() ? "kill " + victim.nodeId() : "suspend " + victim.nodeId() + " for 1h");
-        double back = observed.awaitServices(sinceNanos);
+        double back = awaitTakeover(observed, List.of(victim), sinceNanos);
         observed.take("kill " + victim.nodeId());
         return back;
     }
@@ -127,7 +127,27 @@ record TableScenario(Cluster cluster, Fault fault, int number, int watchSeconds)
         if (hasDevice() && isSecondForm()) {
             observed.take("qnetd 1 cut from " + victim.nodeId());
         }
-        return observed.awaitServices(sinceNanos);
+        return awaitTakeover(observed, minority, sinceNanos);
+    }
+
+    boolean needsOperator() {
+        return cluster == Cluster.VIRTUAL_MACHINES && fault != Fault.POWER_FAILURE && fault != Fault.FORCED_QUORUM;
+    }
+
+    /** Where it needs the operator, nothing is taken over until then. The page's time allows for a command within two minutes. */
+    private double awaitTakeover(ObservedCluster observed, List<HaMachine> lost, long sinceNanos) {
+        if (!needsOperator()) {
+            return observed.awaitServices(sinceNanos);
+        }
+        int waitSeconds = variant() == 0 ? 30 : 200;
+        observed.runFor(waitSeconds * 1_000L);
+        for (HaMachine machine : lost) {
+            assertThat(observed.ha().service("vm:" + (100 + machine.nodeId())).lastHost())
+                    .isSameAs(machine);
+            observed.take("kill " + machine.nodeId());
+        }
+        lost.forEach(machine -> observed.take("confirm-off " + machine.nodeId()));
+        return observed.awaitServices(sinceNanos) - Math.max(0, waitSeconds - 120);
     }
 
     static void split(ObservedCluster observed, List<HaMachine> minority) {
@@ -168,13 +188,17 @@ record TableScenario(Cluster cluster, Fault fault, int number, int watchSeconds)
             observed.writeOnEachNode(true);
             return OptionalDouble.empty();
         }
-        double back = observed.awaitServices(sinceNanos);
+        boolean continues = needsOperator() && variant() == 2;
+        OptionalDouble back = continues
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(awaitTakeover(observed, List.of(victim), sinceNanos));
+        observed.runFor(continues ? 400_000 : 0);
         if (isSecondForm()) {
             // A machine that continues without its network learns nothing from the others.
             split(observed, List.of(victim));
         }
         observed.resume(victim);
-        return OptionalDouble.of(back);
+        return back;
     }
 
     private long anyMillisUpTo(int seconds) {

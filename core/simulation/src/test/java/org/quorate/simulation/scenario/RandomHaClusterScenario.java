@@ -71,6 +71,9 @@ public final class RandomHaClusterScenario {
             drawn.atMillis += hasEpisode ? 0 : shape.nextInt(takeoverMillis);
             drawn.addBurst();
         }
+        if (drawn.services.stream().anyMatch(service -> service.id().equals(UNIT))) {
+            observeReplicas(drawn, (int) drawn.atMillis + takeoverMillis);
+        }
         return drawn.endAt(drawn.atMillis + takeoverMillis, shape.nextInt(3) == 0);
     }
 
@@ -82,12 +85,29 @@ public final class RandomHaClusterScenario {
         }
     }
 
+    /** In two of three runs, the replicas of the guests become overdue and fresh again at any time. This has a source of its own too. */
+    private static void observeReplicas(RandomHaScenario drawn, int endMillis) {
+        RandomSource random = RandomSource.seeded(drawn.setup.seed() ^ 0x7265L);
+        for (int left = 3 * random.nextInt(3); left > 0; left--) {
+            int chance = random.nextInt(4);
+            List<Integer> overdue = IntStream.rangeClosed(1, drawn.setup.nodes())
+                    .filter(_ -> random.nextInt(2) < chance)
+                    .boxed()
+                    .toList();
+            drawn.addAfter(
+                    random.nextInt(random.nextInt(2) == 0 ? SETTLED_MILLIS : endMillis) - (int) drawn.atMillis,
+                    new HaScenarioActions.Replicas(
+                            drawn.services.get(random.nextInt(2)).id(), overdue));
+        }
+    }
+
     private static ScenarioSetup cluster(long seed, String thirdService, RandomSource random) {
         int kind = random.nextInt(20);
         int nodes = kind < 3 ? 2 : kind < 18 ? 3 : kind - 14;
         List<HaSetup.Shutdown> policies = List.of(HaSetup.Shutdown.values());
         String second = thirdService.equals(UNIT) && Math.floorMod(seed, 4) == 1 ? "ct:102" : "vm:102";
         HaSetup ha = HaSetup.DEFAULT
+                .withLeases(null)
                 .withShutdown(policies.get(random.nextInt(policies.size())))
                 .with(new HaSetup.Service("vm:101", 1 + random.nextInt(nodes), true))
                 .with(new HaSetup.Service(second, 1 + random.nextInt(nodes), random.nextInt(2) == 0))

@@ -53,7 +53,8 @@ final class FakeHaFiles implements ClusterFileSystem, PmxcfsControl {
                 (_, _) -> false,
                 (_, _) -> List.of(),
                 () -> "boot",
-                HaHost.Power.NONE);
+                HaHost.Power.NONE,
+                HaHost.Guard.NONE);
     }
 
     void setStatus(Consumer<ManagerStatus> change) {

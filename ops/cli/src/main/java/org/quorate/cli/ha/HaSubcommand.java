@@ -44,6 +44,7 @@ public enum HaSubcommand implements ProxmoxSyntax.Command {
     RELOCATE("relocate", "<sid> <node>", HaRequest.RELOCATE),
 
     // Proxmox VE does not have the commands from here on.
+    ACCEPT_STALE("accept-stale", "<sid> [OPTIONS]", HaRequest.ACCEPT_STALE),
     CLEANUP("cleanup", "<sid> [OPTIONS]", HaRequest.CLEANUP),
     CONFIRM_OFF("confirm-off", "<node> [OPTIONS]", HaRequest.CONFIRM_OFF),
     EXPLAIN("explain", "<sid> [OPTIONS]", HaRequest.EXPLAIN),
@@ -121,6 +122,7 @@ public enum HaSubcommand implements ProxmoxSyntax.Command {
                     STOP,
                     RESTART,
                     CLEANUP,
+                    ACCEPT_STALE,
                     MAINTENANCE_ENABLE,
                     MAINTENANCE_DISABLE ->
                 common.flag("wait").optional("wait-timeout", ParameterFormat.integer(1, ChangeWait.MAX_SECONDS));

@@ -144,7 +144,8 @@ public final class HaTarget {
                 (_, _) -> false,
                 (_, _) -> List.of(),
                 Machine.PLAIN::bootId,
-                HaHost.Power.NONE);
+                HaHost.Power.NONE,
+                HaHost.Guard.NONE);
     }
 
     private static List<Integer> ringOf(LocalClusterDaemon daemon) throws OperationException {

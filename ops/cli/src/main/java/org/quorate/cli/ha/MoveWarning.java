@@ -6,15 +6,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.quorate.cli.selection.PatienceOption;
+import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.preflight.Preflight;
+import org.quorate.diagnosis.preflight.StandbyObjections;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.spi.ClusterFileSystem;
+import org.quorate.ha.status.Objections;
+import org.quorate.ha.store.PveStore;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ha.DryRunForecast;
 import org.quorate.management.ha.HaOperations;
 import org.quorate.management.ha.HaRequest;
 
-/** Shows the preflight's objections before a command stops a service to move it. The command goes through regardless, as scripts expect. */
+/**
+ * Runs the preflight before a command stops a service to move it, and shows its objections. The command goes through regardless, as
+ * scripts expect, unless the service would start on wrong data.
+ */
 record MoveWarning(
         HaCommandLine.Node target, PreflightCommand preflight, OperatorConsole console, boolean isInteractive) {
     private static final Set<HaRequest> MOVES =
@@ -32,24 +40,38 @@ record MoveWarning(
         }
     }
 
-    private List<String> objections(HaSubcommand.Call call) {
+    private Map<String, String> targets(HaSubcommand.Call call) {
         HaOperations silent = new HaOperations(target.host(), _ -> {});
-        Map<String, String> targets;
         try {
             HaOperations.DryRun dryRun = silent.dryRun(call.request(), call.parameters());
-            targets = DryRunForecast.targets(
+            return DryRunForecast.targets(
                     DryRunForecast.of(target.host(), target.loadFigures(), silent.snapshot(), dryRun));
         } catch (OperationException | RuntimeException leftToTheCommand) {
-            return List.of();
+            return Map.of();
         }
+    }
+
+    private List<String> objections(HaSubcommand.Call call) {
+        Map<String, String> targets = targets(call);
         // Proxmox runs one command for each guest of a bulk migration, so their waits add up.
-        int seconds = targets.keySet().stream().anyMatch(ServiceIds::isHostService)
+        int seconds = targets.isEmpty() || targets.keySet().stream().anyMatch(ServiceIds::isHostService)
                 ? PATIENCE_SECONDS
                 : PatienceOption.MIN_SECONDS;
         try {
-            return targets.isEmpty()
-                    ? List.of()
-                    : Preflight.objectionsTo(preflight.collect(seconds).facts(), targets);
+            ClusterFileSystem files = target.host().files();
+            Objections stored = Objections.parse(files.read(PveStore.OBJECTIONS).orElse(""));
+            if (targets.isEmpty() && !stored.hasFaults()) {
+                return List.of();
+            }
+            ClusterFacts facts = preflight.collect(seconds).facts();
+            // The command and the master go by the file, which may not show yet that the operator has marked the data.
+            Objections current = StandbyObjections.after(stored, facts).orElse(stored);
+            if (!current.format().equals(stored.format())
+                    && !call.presentation().isOn("dry-run")) {
+                files.write(PveStore.OBJECTIONS, current.format());
+                targets = targets(call);
+            }
+            return Preflight.objectionsTo(facts, targets);
         } catch (OperationException | RuntimeException e) {
             console.warn("warning: the preflight has no answer: "
                     + OperationException.of(e).text());

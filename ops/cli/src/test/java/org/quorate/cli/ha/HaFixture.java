@@ -67,6 +67,7 @@ public final class HaFixture {
     HaHost.StorageExaminer storage = (_, _) -> List.of();
     HaHost.UnitExaminer units = (_, _) -> Optional.empty();
     HaHost.AddressExaminer addresses = (_, _) -> false;
+    HaHost.Guard guard = HaHost.Guard.NONE;
     Set<String> withoutApi = Set.of();
 
     /** The node, which is empty for node1, the timeout and the deadline of each shutdown that has begun. */
@@ -245,7 +246,8 @@ public final class HaFixture {
                         throw new IOException("connection refused");
                     }
                     shutdowns.add(node + " " + timeout + " " + deadline);
-                });
+                },
+                guard);
     }
 
     private PmxcfsControl pmxcfs() {

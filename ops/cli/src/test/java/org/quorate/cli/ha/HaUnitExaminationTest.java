@@ -25,7 +25,7 @@ class HaUnitExaminationTest {
     }
 
     @Test
-    void dataOnALocalDiskIsNamedAndTheUnitIsAdded() throws IOException {
+    void aUnitWithDataOnALocalDiskIsRefused() throws IOException {
         Confinement confined = new Confinement(Confinement.Level.CONFINED, "it is");
         cluster.units = (node, _) -> Optional.of(new UnitReport(
                 true,
@@ -38,8 +38,8 @@ class HaUnitExaminationTest {
                 List.of(),
                 node.equals("node2") ? List.of("/var/lib/app") : List.of()));
 
-        assertThat(cluster.run(ADD).err()).containsOnlyOnce("keeps data in /var/lib/app, on a local disk of node2");
-        assertThat(cluster.read(UNITS)).contains("app.service");
+        assertThat(cluster.refusal(ADD)).containsOnlyOnce("keeps data in /var/lib/app, on a local disk of node2");
+        assertThat(cluster.read(UNITS)).doesNotContain("app.service");
     }
 
     @Test

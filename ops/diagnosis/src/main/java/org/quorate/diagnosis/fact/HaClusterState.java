@@ -232,6 +232,11 @@ public record HaClusterState(
                     .findFirst();
         }
 
+        /** Returns {@link HaServiceDetails#hold}. */
+        public String hold() {
+            return details == null ? "" : details.hold();
+        }
+
         /** Returns the prerequisites that are known. */
         public List<String> after() {
             return details == null ? List.of() : details.after();

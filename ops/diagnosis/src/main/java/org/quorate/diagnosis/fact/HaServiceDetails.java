@@ -14,6 +14,7 @@ import java.util.List;
  * @param retried whether its state {@code error} ends by itself, because the manager keeps trying to start it
  * @param awaitedNodes the nodes that have not yet said whether this new service already runs there
  * @param staleLock the kind of a guest's lock that no task holds; otherwise empty
+ * @param hold what is wrong with the data on the other nodes, if only that keeps it from leaving its own; otherwise empty
  */
 public record HaServiceDetails(
         List<String> after,
@@ -25,7 +26,8 @@ public record HaServiceDetails(
         List<String> failedNodes,
         boolean retried,
         List<String> awaitedNodes,
-        String staleLock) {
+        String staleLock,
+        String hold) {
     /**
      * What one node reports against running a service.
      *

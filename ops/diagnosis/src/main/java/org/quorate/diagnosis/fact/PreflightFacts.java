@@ -39,7 +39,7 @@ public record PreflightFacts(
     /**
      * Where a service goes if its node is lost.
      *
-     * @param to empty if the manager would not start it again
+     * @param to empty if the manager would not start it again; {@code from} if it would wait for the data on that node
      * @param allowed the other nodes that no strict rule forbids
      * @param barred the nodes that now run a service from which a rule keeps it apart
      */
@@ -89,20 +89,23 @@ public record PreflightFacts(
     }
 
     /**
-     * What a service uses. The first three members are observed, and are empty unless it runs here.
+     * What a service uses. The first three members are observed, and are empty on the standby of a host service.
      *
-     * @param localData the directories on this node's own disks that hold its data
+     * @param localData the directories on this node's own disks that hold its data; on the standby of a guest, the volumes that only the
+     *     guest's node has
      * @param sharedData the directories on other storage in which it writes
      * @param ids the numeric ids of its processes, as in {@code user 104} and {@code group 110}
      * @param names the shared paths and the IPv4 addresses of this node's subnets that its commands and its configuration mention here
      * @param provided the mount points and addresses that its start and its start order bring along
+     * @param unsettled whether it has no process, or has only just started, so that it may have data which it does not show yet
      */
     public record Usage(
             List<String> localData,
             List<String> sharedData,
             List<String> ids,
             List<String> names,
-            List<String> provided) {
+            List<String> provided,
+            boolean unsettled) {
         /** Stands in {@link #provided} for storage whose paths are not known. */
         public static final String ANY_STORAGE = "storage";
 
@@ -136,10 +139,11 @@ public record PreflightFacts(
      * The copy of a guest's disk on this node.
      *
      * @param snapshotMs when its newest replication snapshot was taken, in ms since the epoch; 0 if that is not known
+     * @param dueMs when the schedule has demanded the next snapshot; 0 if that is not known
      * @param risk a predicate such as "is missing"; empty if the replica has no known fault
      * @param doubt a predicate that says why it cannot be judged; empty if it can
      */
-    public record Replica(String volume, long snapshotMs, String risk, String doubt) {}
+    public record Replica(String volume, long snapshotMs, long dueMs, String risk, String doubt) {}
 
     /**
      * A path as a user sees it.

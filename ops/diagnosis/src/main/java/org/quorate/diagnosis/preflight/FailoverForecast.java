@@ -126,7 +126,7 @@ final class FailoverForecast {
             return new Failover(
                     service.id(), "", 0, List.of(notInspected(ha.source().name())), List.of(), List.of());
         }
-        String target = placement.to();
+        String target = placement.to().equals(service.node()) ? "" : placement.to();
         List<Obstacle> obstacles = new ArrayList<>(
                 target.isEmpty()
                         ? List.of(noTarget(service, placement))
@@ -204,6 +204,12 @@ final class FailoverForecast {
                     "it would not be recovered "
                             + (ha.state().isDisarmed() ? "while HA is disarmed" : "from its state " + service.state()));
         }
+        if (placement.to().equals(service.node())) {
+            return new Obstacle(
+                    Obstacle.Kind.STATE,
+                    "",
+                    "it would wait for " + service.node() + ", because no other node has the data");
+        }
         List<String> reasons = new ArrayList<>();
         for (HaClusterState.Node node : ha.state().nodes()) {
             if (placement.allowed().contains(node.name())) {
@@ -262,12 +268,21 @@ final class FailoverForecast {
                                 Obstacle.on(node.name(), Obstacle.Kind.FENCING, "there is no watchdog: " + problem)));
     }
 
-    /** Returns the nodes that may have to run a service, if it runs, and its node has inspected it. */
-    List<String> observedStandbys(HaClusterState.Service service) {
-        return placement(service)
-                .filter(_ -> service.running() && hasInspected(service.node(), service))
-                .map(PreflightFacts.Placement::allowed)
-                .orElse(List.of());
+    /** Returns the other nodes that may have to run a service. */
+    List<String> standbys(HaClusterState.Service service) {
+        return placement(service).map(PreflightFacts.Placement::allowed).orElse(List.of());
+    }
+
+    Set<String> mountsOf(String node) {
+        return factsOf(node)
+                .map(PreflightFacts::inventory)
+                .map(has -> has.mounts().keySet())
+                .orElse(Set.of());
+    }
+
+    /** Returns the time at which the node has answered, by its own clock. */
+    long takenMs(String node) {
+        return requireNonNull(nodes.get(node)).takenMs();
     }
 
     boolean hasInspected(String node, HaClusterState.Service service) {
@@ -287,20 +302,9 @@ final class FailoverForecast {
                     inspection(service.node(), service.id()).orElse(PreflightFacts.Service.withoutNeeds(service.id()));
             Set<String> problems = new StandbyComparison(service.node(), home, standby)
                     .problems(factsOf(node).orElseThrow().listeners());
-            side(service.node(), home)
-                    .ifPresent(here -> side(node, standby)
-                            .ifPresent(there -> new UsageComparison(ha.state(), service.node(), here, there)
-                                    .problems()
-                                    .forEach(problems::add)));
+            usage(node, service).stream().flatMap(UsageComparison::problems).forEach(problems::add);
             problems.forEach(text -> obstacles.add(Obstacle.on(node, Obstacle.Kind.START, text)));
-            if (home.usage() != null && !home.usage().localData().isEmpty()) {
-                obstacles.add(Obstacle.on(
-                        node,
-                        Obstacle.Kind.DATA,
-                        "it would lack the data that it keeps in "
-                                + TextFormatting.all(home.usage().localData()) + ", on a local disk of "
-                                + service.node()));
-            }
+            obstacles.addAll(wrongDataOn(node, service));
             standby.untested().forEach(text -> obstacles.add(Obstacle.on(node, Obstacle.Kind.UNKNOWN, text)));
             if (memoryKib(service, node) > 0) {
                 memoryShortage(node, arrivingKib).ifPresent(obstacles::add);
@@ -310,12 +314,50 @@ final class FailoverForecast {
         return obstacles;
     }
 
+    /** Returns why a host service would start on other data there than it has now. */
+    List<Obstacle> wrongDataOn(String node, HaClusterState.Service service) {
+        PreflightFacts.Service home = inspection(service.node(), service.id()).orElse(null);
+        if (home == null) {
+            return List.of();
+        }
+        List<Obstacle> obstacles = new ArrayList<>();
+        Stream.concat(
+                        inspection(node, service.id()).stream()
+                                .flatMap(
+                                        standby -> new StandbyComparison(service.node(), home, standby).dataProblems()),
+                        usage(node, service).stream().flatMap(UsageComparison::dataProblems))
+                .distinct()
+                .forEach(text -> obstacles.add(Obstacle.on(node, Obstacle.Kind.START, text)));
+        lacksLocalData(node, service, home).ifPresent(obstacles::add);
+        return obstacles;
+    }
+
+    /** Returns the obstacle for the local data that an inspection names. */
+    static Optional<Obstacle> lacksLocalData(
+            String node, HaClusterState.Service service, PreflightFacts.Service inspection) {
+        return Optional.ofNullable(inspection.usage())
+                .map(PreflightFacts.Usage::localData)
+                .filter(places -> !places.isEmpty())
+                .map(places -> Obstacle.on(
+                        node,
+                        Obstacle.Kind.DATA,
+                        "it would lack the data that it keeps in " + TextFormatting.all(places)
+                                + ", on a local disk of " + service.node()));
+    }
+
+    private Optional<UsageComparison> usage(String node, HaClusterState.Service service) {
+        return side(service.node(), service)
+                .flatMap(here ->
+                        side(node, service).map(there -> new UsageComparison(ha.state(), service.node(), here, there)));
+    }
+
     /** Returns nothing for a node whose release observes nothing. */
-    private Optional<UsageComparison.Side> side(String node, PreflightFacts.Service service) {
+    private Optional<UsageComparison.Side> side(String node, HaClusterState.Service service) {
         return factsOf(node)
                 .map(PreflightFacts::inventory)
-                .flatMap(has -> Optional.ofNullable(service.usage())
-                        .map(usage -> new UsageComparison.Side(service, usage, has)));
+                .flatMap(has -> inspection(node, service.id())
+                        .flatMap(found -> Optional.ofNullable(found.usage())
+                                .map(usage -> new UsageComparison.Side(found, usage, has))));
     }
 
     private Optional<Obstacle> memoryShortage(String node, long neededKib) {
@@ -345,7 +387,7 @@ final class FailoverForecast {
         return Optional.ofNullable(nodes.get(node)).map(NodeFacts::preflight);
     }
 
-    private Optional<PreflightFacts.Service> inspection(String node, String sid) {
+    Optional<PreflightFacts.Service> inspection(String node, String sid) {
         return Optional.ofNullable(inspections.get(List.of(node, sid)));
     }
 

@@ -15,7 +15,7 @@ import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.HaUse;
 
 /**
- * The forecast for the loss of each node. The manager takes it only as a {@linkplain StandbyObjections preference}.
+ * The forecast for the loss of each node. The manager gets a part of it as {@link StandbyObjections}.
  *
  * @param losses one for each member, sorted by name
  * @param obstacles what the losses do not cover, such as the reason why there are none

@@ -40,13 +40,6 @@ record StandbyComparison(String homeName, PreflightFacts.Service home, Preflight
                 problems.add(otherId("user " + user, id, homeName, expected));
             }
         });
-        standby.dataDirectories().forEach((database, directory) -> {
-            String expected = home.dataDirectories().getOrDefault(database, directory);
-            if (!expected.equals(directory)) {
-                problems.add(
-                        database + " has the data directory " + directory + ", but " + homeName + " uses " + expected);
-            }
-        });
         Stream.concat(home.ports().stream(), standby.ports().stream())
                 .flatMap(port -> listeners.stream().filter(port::conflictsWith))
                 // The service inherits what its own socket unit has.
@@ -58,6 +51,15 @@ record StandbyComparison(String homeName, PreflightFacts.Service home, Preflight
                     "MemoryMax= allows " + limit + " KiB, but it needs " + home.memoryKib() + " KiB on " + homeName);
         }
         return problems;
+    }
+
+    /** Returns clauses about the databases that would serve another directory on the standby. */
+    Stream<String> dataProblems() {
+        return standby.dataDirectories().entrySet().stream()
+                .filter(each ->
+                        !each.getValue().equals(home.dataDirectories().getOrDefault(each.getKey(), each.getValue())))
+                .map(each -> each.getKey() + " has the data directory " + each.getValue() + ", but " + homeName
+                        + " uses " + home.dataDirectories().get(each.getKey()));
     }
 
     static String otherId(String account, String id, String homeName, String expected) {

@@ -38,7 +38,9 @@ public final class StartForecast {
             return service.needsOperator() ? "No start follows until the error is cleared." : "HA will try again.";
         }
         if (service.is(ServiceState.RECOVERY)) {
-            return "The start waits for a node that can take over.";
+            return service.hold().isEmpty()
+                    ? "The start waits for a node that can take over."
+                    : "The start waits for the data on " + service.node() + '.';
         }
         if (ha.state().isDisarmed()) {
             return takeover.isEmpty() ? "" : "No start follows while HA is disarmed.";

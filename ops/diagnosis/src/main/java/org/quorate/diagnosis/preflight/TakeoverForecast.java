@@ -13,6 +13,7 @@ import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.lease.LeaseTimes;
+import org.quorate.ha.status.LeaseObstacle;
 
 /** Forecasts whether and when the other nodes would take over from a lost one. */
 record TakeoverForecast(HaOverview ha, HaClusterState.Node lost) {
@@ -71,6 +72,8 @@ record TakeoverForecast(HaOverview ha, HaClusterState.Node lost) {
             faults.add(waits + ha.state().noTakeover());
         } else if (!lost.armed() && !hasDevice && !ha.state().isDisarmed()) {
             faults.add(waits + "it has neither an armed watchdog nor a fence device");
+        } else if (!hasDevice && lost.hasGuard(HaGuardFacts::virtualMachine) && !isSaidNeverToPause()) {
+            faults.add(waits + LeaseObstacle.VIRTUAL_MACHINE.reason());
         }
         Optional.ofNullable(ha.source().facts().ha()).map(HaFacts::devices).stream()
                 .flatMap(devices -> devices.fenceFaults().stream())
@@ -78,6 +81,11 @@ record TakeoverForecast(HaOverview ha, HaClusterState.Node lost) {
                 .forEach(fault -> faults.add(
                         ("the fence device " + fault.name()).strip() + " of " + lost.name() + ' ' + fault.fault()));
         return faults;
+    }
+
+    private boolean isSaidNeverToPause() {
+        HaLeaseFacts leases = ha.state().leases();
+        return leases != null && leases.inVirtualMachines();
     }
 
     private boolean isTwoNode() {

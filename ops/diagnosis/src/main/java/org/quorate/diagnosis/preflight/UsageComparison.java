@@ -17,12 +17,18 @@ record UsageComparison(HaClusterState state, String homeName, Side home, Side st
     /** What one node reports about the service and about itself. */
     record Side(PreflightFacts.Service service, Usage usage, Inventory has) {}
 
-    /** Returns clauses about the standby. */
+    static final String UNMOUNTED = " is not mounted, unlike on ";
+
+    /** Returns clauses that say why the standby would not find the service's shared data. */
+    Stream<String> dataProblems() {
+        return home.usage.sharedData().stream()
+                .filter(_ -> !standby.usage.provided().contains(Usage.ANY_STORAGE))
+                .flatMap(directory -> storageProblem(directory).stream());
+    }
+
+    /** Returns clauses about what else the standby lacks. */
     Stream<String> problems() {
         return Stream.of(
-                        home.usage.sharedData().stream()
-                                .filter(_ -> !standby.usage.provided().contains(Usage.ANY_STORAGE))
-                                .map(this::storageProblem),
                         home.has.ids().entrySet().stream()
                                 .filter(each -> home.usage
                                         .ids()
@@ -40,7 +46,7 @@ record UsageComparison(HaClusterState state, String homeName, Side home, Side st
                 .orElse(directory);
         if (Stream.concat(standby.has.mounts().keySet().stream(), standby.usage.provided().stream())
                 .noneMatch(each -> PathNames.isBelow(directory, each))) {
-            return Optional.of(point + " is not mounted, unlike on " + homeName);
+            return Optional.of(point + UNMOUNTED + homeName);
         }
         String export = home.has.mounts().getOrDefault(point, "");
         String other = standby.has.mounts().getOrDefault(point, "");

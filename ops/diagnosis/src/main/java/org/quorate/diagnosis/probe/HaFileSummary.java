@@ -279,7 +279,8 @@ final class HaFileSummary {
                 entry != null && entry.runState == RunState.PROBING && manager.fencing != null
                         ? List.copyOf(manager.fencing.unprobed())
                         : List.of(),
-                entry == null ? "" : UnitLog.quote(guest(resource.sid(), entry).staleLock()));
+                entry == null ? "" : UnitLog.quote(guest(resource.sid(), entry).staleLock()),
+                entry == null ? "" : entry.hold);
     }
 
     private GuestReport guest(String sid, ServiceEntry entry) {

@@ -59,8 +59,11 @@ final class PreflightPass {
     }
 
     PreflightFacts run() throws IOException {
+        // A stopped guest is recovered too, and is later started on the replica that it has got.
         List<HaClusterState.Service> services = state.services().stream()
-                .filter(service -> service.isWanted() && !service.node().isEmpty())
+                .filter(service -> service.isWanted()
+                        || (service.requested().equals("stopped") && !ServiceIds.isHostService(service.id())))
+                .filter(service -> !service.node().isEmpty())
                 .toList();
         readGuestFiles(services);
         ConfigurationReader reader = new ConfigurationReader(this::text, _ -> {});
@@ -187,7 +190,8 @@ final class PreflightPass {
                                     .orElse(true))
                     .toList();
             List<String> barred = services.stream()
-                    .filter(other -> rules.negativePartners(service.id()).contains(other.id()))
+                    .filter(other -> other.isWanted()
+                            && rules.negativePartners(service.id()).contains(other.id()))
                     .map(HaClusterState.Service::node)
                     .distinct()
                     .toList();

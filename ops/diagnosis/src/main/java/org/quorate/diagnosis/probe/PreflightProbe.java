@@ -145,6 +145,8 @@ final class PreflightProbe {
                 && result.facts().services().stream()
                         .allMatch(each -> each.problems().isEmpty()
                                 && each.untested().isEmpty()
+                                && (each.usage() == null
+                                        || each.usage().localData().isEmpty())
                                 && each.replicas().stream()
                                         .allMatch(replica -> replica.risk().isEmpty()
                                                 && replica.doubt().isEmpty()))) {

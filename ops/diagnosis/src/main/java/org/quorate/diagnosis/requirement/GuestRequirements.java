@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.GuestVolume;
 import org.quorate.ha.placement.RrdFigures;
@@ -98,6 +99,9 @@ record GuestRequirements(
                 || isOn(storage, "disable")
                 || !(nodes.isEmpty() || List.of(nodes.split(",")).contains(node))) {
             inspection.problem("storage.cfg does not enable the storage " + id);
+            if (isLocal(storage) && !volume.name().matches("(iso|snippets)/.*|.*cloudinit.*")) {
+                staysBehind(volume);
+            }
             return;
         }
         new CephRequirements(inspection).volume(storage, !volume.isOpenedByQemu() || isOn(storage, "krbd"));
@@ -112,10 +116,17 @@ record GuestRequirements(
             } else if (!name.contains("cloudinit")) {
                 inspection.problem(
                         "the volume " + volume.source() + " is neither on shared storage nor replicated to this node");
+                staysBehind(volume);
             }
         }
         // The volumes of these types have all their space already.
         storageState(id, path, !storage.matches("(?s)(lvm|iscsi\\w*):.*") && !name.matches("(iso|snippets)/.*"));
+    }
+
+    /** A volume of that name may be left here from an earlier job or migration, and the guest would start on it. */
+    private void staysBehind(GuestVolume volume) {
+        inspection.localData = Stream.concat(inspection.localData.stream(), Stream.of(volume.source()))
+                .toList();
     }
 
     private void storageState(String id, String path, boolean isWritten) {
@@ -152,6 +163,7 @@ record GuestRequirements(
     private void replica(GuestVolume volume, String storage, String job) {
         if (volume.option("replicate").matches(OFF)) {
             inspection.problem("the volume " + volume.source() + " is not replicated, because it has replicate=0");
+            staysBehind(volume);
             return;
         }
         whyIdle(job)

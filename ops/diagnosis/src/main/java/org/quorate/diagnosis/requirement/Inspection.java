@@ -47,6 +47,7 @@ final class Inspection {
 
     List<String> localData = List.of();
     List<String> sharedData = List.of();
+    boolean isUnsettled;
     List<String> names = List.of();
     long memoryKib;
     long memoryLimitKib;
@@ -260,7 +261,8 @@ final class Inspection {
                 startMs,
                 needsReplicas,
                 List.copyOf(replicas),
-                new PreflightFacts.Usage(localData, sharedData, List.copyOf(ids), names, provided.names()));
+                new PreflightFacts.Usage(
+                        localData, sharedData, List.copyOf(ids), names, provided.names(), isUnsettled));
     }
 
     /** A program may quote a line of its configuration, and every local user can read the facts. */

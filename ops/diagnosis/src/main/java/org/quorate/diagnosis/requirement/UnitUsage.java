@@ -2,6 +2,8 @@ package org.quorate.diagnosis.requirement;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -14,6 +16,8 @@ import org.quorate.host.systemd.RunningUnit;
 record UnitUsage(Inspection inspection) {
     /** The memory that cannot be reclaimed, as a cgroup and a process show it. */
     private static final Pattern MEMORY = Pattern.compile("(?m)^(?:anon|shmem|RssAnon:)\\s+(\\d{1,18})( kB)?");
+
+    private static final Duration SETTLING = Duration.ofSeconds(30);
 
     void measure(List<String> units) throws IOException {
         new DefinitionNames(inspection).collect(units);
@@ -33,6 +37,10 @@ record UnitUsage(Inspection inspection) {
         DataDirectories.Usage usage = inspection.machine.data.usedBy(running);
         inspection.localData = usage.local();
         inspection.sharedData = usage.shared();
+        inspection.isUnsettled = usage.shared().isEmpty()
+                && running.stream()
+                        .noneMatch(unit -> !unit.pids().isEmpty()
+                                && unit.started().plus(SETTLING).isBefore(Instant.now()));
         for (ObservedProcess process : usage.processes()) {
             inspection.ids.add("user " + Integer.toUnsignedString(process.uid()));
             process.groups().forEach(gid -> inspection.ids.add("group " + gid));

@@ -45,17 +45,19 @@ final class ZfsReplicas {
         Long seconds = datasets(pool).get(pool + '/' + volume.replaceFirst(".*[:/]", ""));
         if (seconds == null || seconds == 0) {
             return new PreflightFacts.Replica(
-                    volume, 0, seconds == null ? "is missing" : "has no snapshot of a replication", "");
+                    volume, 0, 0, seconds == null ? "is missing" : "has no snapshot of a replication", "");
         }
         ZonedDateTime taken = Instant.ofEpochSecond(seconds).atZone(now.getZone());
         if (taken.isAfter(now.plus(LEAST_GRACE))) {
-            return new PreflightFacts.Replica(volume, 0, "", "has a snapshot from the future, so a clock is wrong");
+            return new PreflightFacts.Replica(volume, 0, 0, "", "has a snapshot from the future, so a clock is wrong");
         }
         Optional<CalendarEvent> event = CalendarEvent.parse(schedule);
         String subject = "the schedule '" + schedule + "'";
         return new PreflightFacts.Replica(
                 volume,
                 1000 * seconds,
+                event.map(each -> 1000 * each.next(taken).orElse(taken).toEpochSecond())
+                        .orElse(0L),
                 event.filter(each -> isOverdue(each, taken)).isPresent() ? "is overdue for " + subject : "",
                 event.isEmpty() ? "may be overdue, because " + subject + " is not understood" : "");
     }

@@ -134,6 +134,7 @@ class HaFilesProbeTest {
                 List.of(),
                 false,
                 List.of(),
+                "",
                 "");
         assertThat(read())
                 .contains(new HaClusterState(

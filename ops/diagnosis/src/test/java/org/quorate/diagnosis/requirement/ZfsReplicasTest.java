@@ -81,9 +81,13 @@ class ZfsReplicasTest {
         assertThat(result.replicas())
                 .containsExactly(
                         new PreflightFacts.Replica(
-                                "tank:base-9-disk-0/vm-100-disk-0", 1000 * (NOW.toEpochSecond() - 60), "", ""),
-                        new PreflightFacts.Replica("tank:vm-100-disk-1", 0, "has no snapshot of a replication", ""),
-                        new PreflightFacts.Replica("tank:vm-100-disk-2", 0, "is missing", ""));
+                                "tank:base-9-disk-0/vm-100-disk-0",
+                                1000 * (NOW.toEpochSecond() - 60),
+                                1000 * NOW.withMinute(15).toEpochSecond(),
+                                "",
+                                ""),
+                        new PreflightFacts.Replica("tank:vm-100-disk-1", 0, 0, "has no snapshot of a replication", ""),
+                        new PreflightFacts.Replica("tank:vm-100-disk-2", 0, 0, "is missing", ""));
     }
 
     @Test
@@ -95,6 +99,10 @@ class ZfsReplicasTest {
         assertThat(result.replicas()).map(PreflightFacts.Replica::volume).containsExactly("tank:subvol-100-disk-0");
         assertThat(result.problems())
                 .containsExactly("the volume tank:subvol-100-disk-1 is not replicated, because it has replicate=0");
+        assertThat(result.usage())
+                .isNotNull()
+                .extracting(PreflightFacts.Usage::localData)
+                .isEqualTo(List.of("tank:subvol-100-disk-1"));
     }
 
     @ParameterizedTest

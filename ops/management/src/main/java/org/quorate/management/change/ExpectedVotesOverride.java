@@ -108,8 +108,12 @@ public final class ExpectedVotesOverride {
             throw new OperationException("refused because it could cause a split brain;"
                     + " if you have verified that the other nodes are off, pass --others-are-off");
         }
+        boolean confirmsOff = othersAreOff || !preview.danger.isEmpty();
+        if (confirmsOff) {
+            new HaAbsentNodes(managedHost).requireSilentGuards(preview.absent);
+        }
         apply(expected, preview, operator);
-        if (othersAreOff || !preview.danger.isEmpty()) {
+        if (confirmsOff) {
             new HaAbsentNodes(managedHost).confirmOff(preview.absent, operator);
         } else {
             haWarning().ifPresent(operator::warn);

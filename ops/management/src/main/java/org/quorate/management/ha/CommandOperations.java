@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -18,6 +19,7 @@ import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.placement.CompiledRules;
 import org.quorate.ha.placement.MoveBlocker;
+import org.quorate.ha.placement.StandbyData;
 import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.LeaseReport;
@@ -25,8 +27,11 @@ import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.MoveCommand;
 import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.Objections;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
+import org.quorate.ha.store.PveStore;
+import org.quorate.host.systemd.DataDirectories;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ValidatedParameters;
@@ -55,6 +60,9 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         Map<String, FailureReport> failures =
                 movesHostService ? files.snapshot().lrm(node).failures() : Map.of();
         requireNoObstacle(sid, node, failures);
+        files.standbyData(status).fault(sid, node).ifPresent(fault -> {
+            throw wrongData(sid, fault);
+        });
         for (String partner : rules.positivePartners(sid)) {
             ServiceEntry entry = entries.get(partner);
             if (entry != null && entry.state == ServiceState.STARTED && !entry.node.equals(node)) {
@@ -143,6 +151,11 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
                                 && new PlacementExplanation(files, snapshot, each).isFit(node));
     }
 
+    private static HaException wrongData(String sid, String fault) {
+        return new HaException("cannot move service '" + sid + "', because " + fault + ". " + DataDirectories.ADVICE
+                + " That is noticed while it runs; otherwise run 'ha-manager accept-stale " + sid + "'.");
+    }
+
     /** The service would be stopped here, fail there, and come back. */
     private static void requireNoObstacle(String sid, String node, Map<String, FailureReport> failures) {
         FailureReport report = ServiceIds.isHostService(sid) ? failures.get(sid) : null;
@@ -174,6 +187,23 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         String sid = configuredService(parameters);
         ServiceEntry _ = entryFor("clean up", sid);
         queue("cleanup " + sid);
+    }
+
+    void acceptStale(ValidatedParameters parameters) {
+        String sid = configuredService(parameters);
+        ServiceEntry entry = entryFor("recover", sid);
+        Objections objections = files.store.readObjections();
+        if (entry.state == ServiceState.RECOVERY) {
+            queue(StandbyData.ACCEPT + ' ' + sid);
+        } else if (ServiceIds.isHostService(sid)
+                && !entry.running
+                && objections.copies().remove(sid) != null) {
+            // Only a running service is observed, so nothing else would let this one move after its data has.
+            host.files().write(PveStore.OBJECTIONS, objections.format());
+        } else {
+            throw new HaException(
+                    "service '" + sid + "' does not wait for its data; see 'ha-manager explain " + sid + "'");
+        }
     }
 
     /** Returns the service's entry, unless the master would drop a command that only this release has. */
@@ -235,6 +265,19 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         HaException.require(status.nodes.containsKey(node), refusal + "no HA master has seen the node yet");
         HaException.require(
                 status.isOnline(node) || status.stateOf(node) == NodeState.MAINTENANCE, refusal + "node is not online");
+        StandbyData data = files.standbyData(status);
+        status.servicesOn(node).forEach((sid, entry) -> {
+            List<Optional<String>> faults = status.nodes.keySet().stream()
+                    .filter(other -> !other.equals(node) && status.isOnline(other))
+                    .map(other -> data.fault(sid, other))
+                    .toList();
+            if (entry.state == ServiceState.STARTED
+                    && !faults.isEmpty()
+                    && faults.stream().allMatch(Optional::isPresent)) {
+                throw new HaException(refusal
+                        + wrongData(sid, faults.getFirst().orElseThrow()).getMessage() + " Or stop the service first.");
+            }
+        });
     }
 
     private static HaException unknown(String node) {
@@ -268,6 +311,7 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
             ClusterMembers members = ClusterMembers.read(host.files());
             requireAbsent(members, node);
             requireOutsideRing(node);
+            requireSilentGuard(host, node);
             files.store.confirmOff(
                     node,
                     LoginTickets.ROOT,
@@ -332,6 +376,14 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
             throw new HaException("node '" + node
                     + "' is in corosync's ring at this moment, so it is not powered off; start pve-cluster there");
         }
+    }
+
+    /** A node whose corosync has stopped keeps its lease, and runs its services. */
+    static void requireSilentGuard(HaHost host, String node) {
+        HaException.require(
+                ClusterMembers.idOf(host.files(), node).stream().noneMatch(host.guard()::hears),
+                "the guard of node '" + node
+                        + "' answers at this moment, so the node is not powered off; start corosync and pve-cluster there");
     }
 
     private boolean isInRing(String node) {

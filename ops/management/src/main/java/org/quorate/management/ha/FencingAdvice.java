@@ -110,7 +110,8 @@ public final class FencingAdvice {
             case LEASE_UNPROVEN ->
                 "Check that watchdog-mux runs on the other nodes and that their lease port is open, bring the node back, or "
                         + confirmation(node);
-            case NO_RESET, UNGUARDED, NO_TAKEOVER, NO_MAJORITY -> "Bring the node back, or " + confirmation(node);
+            case NO_RESET, VIRTUAL_MACHINE, UNGUARDED, NO_TAKEOVER, NO_MAJORITY ->
+                "Bring the node back, or " + confirmation(node);
         };
         return "The services of " + node
                 + (wait.needsProof() ? " wait for proof that the node is off" : " are not recovered yet") + ", because "

@@ -39,6 +39,15 @@ public final class HaAbsentNodes {
                         .toList());
     }
 
+    /** Refuses the word that these nodes are off while the guard of one answers. */
+    public void requireSilentGuards(List<NodelistEntry> nodes) throws IOException {
+        if (needsConfirmations()) {
+            HaHost host = HaHost.of(managedHost);
+            HaFiles.use(
+                    host, _ -> {}, _ -> nodes.forEach(node -> CommandOperations.requireSilentGuard(host, node.name())));
+        }
+    }
+
     /** Does {@code ha-manager confirm-off} for each of the nodes. {@code /etc/pve} must be writable. */
     public void confirmOff(List<NodelistEntry> nodes, OperatorConsole operator) throws IOException {
         if (!needsConfirmations()) {

@@ -23,9 +23,11 @@ import org.quorate.ha.config.StartOrder;
 import org.quorate.ha.lease.Roster;
 import org.quorate.ha.placement.CompiledRules;
 import org.quorate.ha.placement.RuleChecks;
+import org.quorate.ha.placement.StandbyData;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.Objections;
 import org.quorate.ha.status.OffConfirmation;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
@@ -236,6 +238,15 @@ final class HaFiles {
     CompiledRules compiledRules() {
         return CompiledRules.of(
                 store.readResources().order().withImpliedRules(Rule.enabledIn(effectiveRules())), ruleNodes());
+    }
+
+    StandbyData standbyData(ManagerStatus status) {
+        // Proxmox's master ignores the objections.
+        return new StandbyData(
+                status,
+                compiledRules(),
+                status.fencing == null ? Objections.parse("") : store.readObjections(),
+                store.readResources()::isWanted);
     }
 
     /** Returns the reasons against each rule that the master would drop, including those that the start order implies. */

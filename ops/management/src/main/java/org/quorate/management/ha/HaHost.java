@@ -45,7 +45,8 @@ public record HaHost(
         AddressExaminer addresses,
         StorageExaminer storage,
         Supplier<String> bootId,
-        Power power) {
+        Power power,
+        Guard guard) {
     /** Asks corosync for the ids of the nodes in its ring. */
     @FunctionalInterface
     public interface Ring {
@@ -96,6 +97,20 @@ public record HaHost(
         void shutDown(String node, int timeoutSeconds, int deadlineSeconds) throws IOException;
     }
 
+    /** Tells what the fencing of this node rests on. The defaults are those of a physical machine without a guard. */
+    public interface Guard {
+        Guard NONE = new Guard() {};
+
+        default boolean isInVirtualMachine() {
+            return false;
+        }
+
+        /** Returns whether the guard of the node with this id answers now. */
+        default boolean hears(int nodeId) {
+            return false;
+        }
+    }
+
     /** Returns the host of a real node. */
     public static HaHost of(ManagedHost machine) {
         return new HaHost(
@@ -111,7 +126,8 @@ public record HaHost(
                 new AddressReports(machine),
                 new StorageReports(machine),
                 () -> bootIdOf(machine),
-                new NodePower(machine));
+                new NodePower(machine),
+                new NodeGuard(machine));
     }
 
     private static String bootIdOf(ManagedHost machine) {

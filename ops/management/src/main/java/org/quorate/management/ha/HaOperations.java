@@ -111,7 +111,8 @@ public final class HaOperations {
                 host.addresses(),
                 host.storage(),
                 host.bootId(),
-                HaHost.Power.NONE);
+                HaHost.Power.NONE,
+                host.guard());
         JsonNode result = new HaOperations(inMemory, console, isRoot).runWithoutSync(request, parameters);
         return new DryRun(request, parameters, result, files.written());
     }
@@ -176,6 +177,7 @@ public final class HaOperations {
             case STOP -> commands.stop(parameters);
             case RESTART -> commands.restart(parameters);
             case CLEANUP -> commands.cleanUp(parameters);
+            case ACCEPT_STALE -> commands.acceptStale(parameters);
             case ARM -> commands.queue("arm-ha");
             case DISARM -> commands.disarm(parameters.text("resource-mode"));
             case ENABLE_MAINTENANCE -> commands.setMaintenance(parameters.text("node"), true);

@@ -86,6 +86,11 @@ public enum HaRequest {
             "POST /quorate/ha/resources/{sid}/cleanup",
             RequestSummary.change("Ask the master to forget the failures of a service, and to end its error state"),
             HaParameters.OF_SID),
+    ACCEPT_STALE(
+            "POST /quorate/ha/resources/{sid}/accept-stale",
+            RequestSummary.change(
+                    "Ask the master to recover a service that waits for its data. What only its lost node has is given up."),
+            HaParameters.OF_SID),
     ENABLE_MAINTENANCE(
             "POST /quorate/ha/nodes/{node}/maintenance",
             RequestSummary.change("Ask the master to move all services off a node"),

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
+import org.quorate.ha.placement.StandbyData;
 import org.quorate.ha.status.Disarm;
 import org.quorate.ha.status.FailedMove;
 import org.quorate.ha.status.FailureReport;
@@ -27,6 +28,7 @@ import org.quorate.ha.status.LrmState;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
 import org.quorate.management.peer.ApiJson;
 
 /** Computes the entries of {@code /cluster/ha/status/current}, and the states that they show (spec 75 §14.2). */
@@ -278,7 +280,7 @@ public record HaStatusEntries(HaSnapshot snapshot) {
                 .toList();
     }
 
-    /** Returns the sentences about the failed moves, hangs and stale locks of all services. */
+    /** Returns the sentences about the holds, failed moves, hangs and stale locks of all services. */
     public List<String> notices() {
         return snapshot.status().services.keySet().stream()
                 .flatMap(sid -> notices(sid).stream())
@@ -288,6 +290,12 @@ public record HaStatusEntries(HaSnapshot snapshot) {
     List<String> notices(String sid) {
         List<String> notices = new ArrayList<>();
         snapshot.entry(sid).ifPresent(entry -> {
+            if (!entry.hold.isEmpty()) {
+                notices.add(
+                        entry.state == ServiceState.RECOVERY
+                                ? StandbyData.explainHold(sid, entry.node, entry.hold)
+                                : sid + " stays on " + entry.node + ", because " + entry.hold + '.');
+            }
             FailedMove move = entry.failedMove;
             if (move != null && move.isShown(sid, snapshot.now().toEpochSecond())) {
                 notices.add(sid + " stays on " + entry.node + ", because " + move.describe()

@@ -17,6 +17,7 @@ import org.quorate.ha.config.StartOrder;
 import org.quorate.ha.placement.CompiledRules;
 import org.quorate.ha.placement.HostFitness;
 import org.quorate.ha.placement.NodeSelector;
+import org.quorate.ha.placement.StandbyData;
 import org.quorate.ha.placement.Usage;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
@@ -37,6 +38,7 @@ final class PlacementExplanation {
     private final SectionFile ownFile;
     private final CompiledRules rules;
     private final Groups groups;
+    private final StandbyData data;
     private final Usage usage;
     private final NodeSelector selector;
 
@@ -47,6 +49,7 @@ final class PlacementExplanation {
         this.ownFile = files.store.read(SectionFormat.ofService(sid));
         this.rules = files.compiledRules();
         this.groups = files.store.readGroups();
+        this.data = files.standbyData(snapshot.status());
         // The scheduler only ranks the candidates, so no load figures are needed.
         this.usage = new Usage(snapshot.status(), "basic", () -> LoadFigures.NONE, new UnusedLog());
         this.selector = new NodeSelector(snapshot.status(), rules, usage, (_, node) -> isFit(node));
@@ -225,6 +228,7 @@ final class PlacementExplanation {
         }
         LrmStatus lrm = snapshot.lrm(node);
         return HostFitness.obstacle(sid, lrm, HostFitness.seemsSilent(lrm, snapshot.status()))
+                .or(() -> data.fault(sid, node).map(fault -> fault.replaceFirst("^on \\S+, ", "")))
                 .or(() -> HostFitness.failure(sid, lrm));
     }
 

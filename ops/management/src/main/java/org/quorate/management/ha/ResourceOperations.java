@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -21,6 +22,8 @@ import org.quorate.ha.config.Rule;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.LeaseReport;
 import org.quorate.ha.store.PveStore;
 import org.quorate.host.ManageableUnit;
 import org.quorate.management.OperatorConsole;
@@ -104,6 +107,7 @@ record ResourceOperations(HaFiles files, HaHost host) {
                         "cannot add the first HA resource, because this node has no usable watchdog: " + problem);
             });
         }
+        requireTakeoverOfVirtualMachines();
         UnitChecks.Verdict verdict = examine(sid, parameters, true);
         files.change(ADD_FAILED, () -> {
             SectionFile file = files.store.read(SectionFormat.ofService(sid));
@@ -116,6 +120,26 @@ record ResourceOperations(HaFiles files, HaHost host) {
         verdict.notes().forEach(console::warn);
         Optional.ofNullable(files.store.readResources().bySid().get(sid))
                 .ifPresent(added -> new ResetNotice(files, host).of(added).forEach(console::warn));
+    }
+
+    /** A node that has not reported yet counts as being like this one. */
+    private void requireTakeoverOfVirtualMachines() {
+        if (files.members.presence().size() < 2 || files.store.readOptions().leasesInVirtualMachines()) {
+            return;
+        }
+        boolean isOwnVirtual = host.guard().isInVirtualMachine();
+        Set<String> unfenced = new TreeSet<>(files.members.presence().keySet());
+        unfenced.removeAll(files.store.readFenceTopologies().keySet());
+        unfenced.removeIf(
+                node -> !Optional.ofNullable(files.store.readLrmStatus(node).guard())
+                        .map(GuardReport::lease)
+                        .map(LeaseReport::isVirtual)
+                        .orElse(isOwnVirtual));
+        HaException.require(
+                unfenced.isEmpty(),
+                "cannot add an HA resource, because no service would be recovered from these virtual machines, which may only be paused when they fall silent: "
+                        + String.join(", ", unfenced)
+                        + ". Give each a fence device with 'quorate ha-manager fence-device set NODE'. If they are never paused, hibernated or restored from a snapshot, run 'quorate ha-manager options --lease-in-vms 1' instead.");
     }
 
     /** This applies in every state, because a later request can start a resource that was added as ignored. */

@@ -170,12 +170,14 @@ final class ServiceExplanation {
                                         + " 'ha-manager confirm-off " + entry.node + "'.");
             case FENCE -> because("waits until " + entry.node + " is fenced", fencing(entry.node));
             case RECOVERY ->
-                because(
-                        "waits for a node on which to recover",
-                        entry.node + " is fenced. "
-                                + (placement.hasCandidate()
-                                        ? "The master recovers the service in its next round."
-                                        : "No node can take the service; bring a node back, or change the rules."));
+                !entry.hold.isEmpty()
+                        ? "waits for the data on " + entry.node
+                        : because(
+                                "waits for a node on which to recover",
+                                entry.node + " is fenced. "
+                                        + (placement.hasCandidate()
+                                                ? "The master recovers the service in its next round."
+                                                : "No node can take the service; bring a node back, or change the rules."));
             case ERROR -> error(resource, entry);
         };
     }

@@ -90,8 +90,10 @@ record UnitChecks(HaFiles files, HaHost host) {
             if (isNew
                     && !report.localData().isEmpty()
                     && files.members.presence().size() > 1) {
-                notes.add("WARNING: It keeps data in " + String.join(", ", report.localData()) + ", on a local disk of "
-                        + node + ", and would start without that data on another node. " + DataDirectories.ADVICE);
+                throw refusal(
+                        resource,
+                        "it keeps data in " + String.join(", ", report.localData()) + ", on a local disk of " + node
+                                + ", and would start without that data on another node. " + DataDirectories.ADVICE);
             }
         });
         return new Verdict(confinement.level().delegates(), disabledOn, notes);

@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.linux;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -16,7 +17,7 @@ import org.quorate.ha.lease.LeaseCodec;
 import org.quorate.ha.spi.GuardLink;
 
 /** A connection to the guard, for one thread. A call waits for a guard that is stalled, because the watchdog then resets the node. */
-public final class SocketGuardLink implements GuardLink {
+public final class SocketGuardLink implements GuardLink, Closeable {
     /** A guard that is being upgraded leaves its socket in place. */
     private static final Duration UPGRADE_TIME = Duration.ofSeconds(5);
 
@@ -72,6 +73,14 @@ public final class SocketGuardLink implements GuardLink {
             if (connection == null) {
                 channel.close();
             }
+        }
+    }
+
+    /** Frees the connection, of which the guard serves only a few. */
+    @Override
+    public void close() throws IOException {
+        try (SocketChannel _ = connection) {
+            connection = null;
         }
     }
 }

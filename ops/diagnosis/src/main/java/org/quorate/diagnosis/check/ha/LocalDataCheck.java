@@ -12,7 +12,7 @@ public final class LocalDataCheck extends HealthCheck {
     public LocalDataCheck() {
         super("QR-HA-047", DoctorCheckStage.RISK, "An HA service keeps its data on a local disk", """
                 The running service writes to a directory on its node's own disk. On another node, it would start with
-                no data or with old data, and would probably pass its health check.
+                no data or with old data, so HA does not move it, and lets it wait if its node is lost.
                 """);
     }
 

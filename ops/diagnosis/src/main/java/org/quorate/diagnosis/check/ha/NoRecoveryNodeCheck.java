@@ -1,6 +1,8 @@
 package org.quorate.diagnosis.check.ha;
 
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.TextFormatting;
@@ -15,11 +17,16 @@ import org.quorate.ha.status.ServiceState;
 /** Reports services of a fenced node that no other node may take. */
 public final class NoRecoveryNodeCheck extends HealthCheck {
 
+    private static final int MAX_REASONS = 5;
+
     public NoRecoveryNodeCheck() {
         super("QR-HA-006", DoctorCheckStage.MACHINE, "An HA service has no node to recover to", """
                 The service's node was fenced, and no online node may run the service. A strict node affinity rule excludes the
                 remaining nodes, a negative resource affinity rule keeps it away from their services, or they are in maintenance. The
                 master tries again in every round. Bring an allowed node back, or relax the rule.
+                The service also waits if its data is on the lost node's disk, or if every replica is missing or long overdue. Bring
+                that node back. 'quorate ha-manager accept-stale SID' starts the service without what it has written there. The doctor
+                suggests no command, because that loses data.
                 """);
     }
 
@@ -30,7 +37,23 @@ public final class NoRecoveryNodeCheck extends HealthCheck {
 
     private static void examine(DoctorCheckContext exam, HaOverview ha) {
         // With a recovery node, a service leaves this state in the round in which it enters it.
-        List<HaClusterState.Service> stranded = ha.state().in(ServiceState.RECOVERY);
+        Map<Boolean, List<HaClusterState.Service>> byHold = ha.state().in(ServiceState.RECOVERY).stream()
+                .collect(Collectors.groupingBy(service -> !service.hold().isEmpty()));
+        byHold.getOrDefault(true, List.of()).stream()
+                .collect(Collectors.groupingBy(HaClusterState.Service::node))
+                .forEach((node, held) -> exam.report(
+                                Severity.FAILURE,
+                                0,
+                                "HA does not start " + HaFixCommands.some(held) + " without the data on "
+                                        + ha.title(node))
+                        .because(held.stream()
+                                .limit(MAX_REASONS)
+                                .map(service -> service.id() + ": " + service.hold())
+                                .toList())
+                        .suggestFix(
+                                "Bring the node back. To start a service without what it has written there, run 'quorate ha-manager accept-stale "
+                                        + HaFixCommands.word(held.getFirst()) + "', or the same with its id."));
+        List<HaClusterState.Service> stranded = byHold.getOrDefault(false, List.of());
         if (!stranded.isEmpty()) {
             List<String> limits = HaServiceVerification.limits(ha, stranded.getFirst());
             exam.report(

@@ -15,8 +15,9 @@ public final class StaleReplicaCheck extends HealthCheck {
     public StaleReplicaCheck() {
         super("QR-HA-045", DoctorCheckStage.RISK, "The replica of a guest is missing or overdue", """
                 A failover starts a guest with replicated ZFS volumes on the last snapshot that has arrived, and the
-                replication then overwrites the newer data on the former node. Without a replica, the guest does not
-                start. A planned migration replicates first, and loses nothing.
+                replication then overwrites the newer data on the former node. So HA takes no replica that is missing,
+                or overdue by more than an hour, and lets the guest wait if there is no other. A planned migration replicates
+                first, and loses nothing.
                 """);
     }
 

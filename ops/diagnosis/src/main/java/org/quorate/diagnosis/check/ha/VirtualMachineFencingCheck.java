@@ -12,16 +12,14 @@ import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
-/** Reports virtual machines whose services are recovered on the word of a watchdog that a pause would stop. */
+/** Reports virtual machines that nothing but their watchdog fences, which a pause would stop. */
 public final class VirtualMachineFencingCheck extends HealthCheck {
-
     public VirtualMachineFencingCheck() {
-        super("QR-HA-013", DoctorCheckStage.RISK, "HA relies on the watchdog of a virtual machine", """
-                A hypervisor that pauses a virtual machine stops its clock and its watchdog too. If the machine continues after its
-                services were recovered, they run twice for a moment. A virtual machine without a fence device therefore gets no lease,
-                and its failover takes two to three minutes; that is a note. With lease-in-vms, a pause as short as the failover time is
-                enough, and the master does not wait for a fence device; that is a warning. Give each virtual machine a fence device,
-                and leave lease-in-vms off. A fence agent that cannot tell a suspended machine from one that is off is a note too.
+        super("QR-HA-013", DoctorCheckStage.RISK, "HA has no proof that a virtual machine is off", """
+                A hypervisor that pauses a virtual machine stops its clock and its watchdog too. If the machine continued after its
+                services were recovered, they would run twice. So the services of a virtual machine without a fence device wait for
+                'ha-manager confirm-off'; that is a warning. Give each machine a fence device, or set lease-in-vms if they are never
+                paused; that setting is a note. So is a fence agent that is not known to tell a suspended machine from one that is off.
                 """);
     }
 
@@ -35,8 +33,8 @@ public final class VirtualMachineFencingCheck extends HealthCheck {
         if (facts != null
                 && facts.devices() != null
                 && !facts.devices().unprovableOff().isEmpty()) {
-            exam.report(Severity.NOTE, 0, "a fence agent cannot prove that a virtual machine is off already")
-                    .because("it says the same of a suspended one, for "
+            exam.report(Severity.NOTE, 0, "a fence agent cannot prove that a node is off already")
+                    .because("it may say the same of a suspended machine, for "
                             + TextFormatting.all(facts.devices().unprovableOff()))
                     .suggestFix(
                             "If such a machine is powered off by other means and HA waits for proof, check that it has no saved state, and run 'quorate ha-manager confirm-off NODE'.");
@@ -48,7 +46,7 @@ public final class VirtualMachineFencingCheck extends HealthCheck {
         // With two_node no watchdog is trusted, and QR-HA-008 asks for the fence devices.
         List<HaClusterState.Node> machines = ha.membersWithGuard(guard -> guard.virtualMachine() && !leases.twoNode());
         List<String> trusted = machines.stream()
-                .filter(node -> leases.inVirtualMachines() && node.hasGuard(HaGuardFacts::mayLease))
+                .filter(_ -> leases.inVirtualMachines())
                 .map(node -> ha.title(node.name()))
                 .toList();
         List<String> unfenced = machines.stream()
@@ -57,20 +55,21 @@ public final class VirtualMachineFencingCheck extends HealthCheck {
                 .toList();
         String advice = "Give each virtual machine a fence device with 'quorate ha-manager fence-device set NODE'";
         if (!trusted.isEmpty()) {
-            exam.report(Severity.WARNING, 0, "HA services can run twice if a virtual machine is paused")
+            exam.report(Severity.NOTE, 0, "HA services can run twice if a virtual machine is paused")
                     .because("lease-in-vms is set, and applies to " + TextFormatting.all(trusted))
                     .because("a pause of " + leases.failoverSeconds()
                             + " s, as for a snapshot, is enough to have the services recovered")
                     .suggestFix(advice + ", and then run 'quorate ha-manager options --lease-in-vms 0'.");
-        } else if (!unfenced.isEmpty()) {
+        } else if (!unfenced.isEmpty() && ha.state().nodes().size() > 1) {
             exam.report(
-                            Severity.NOTE,
+                            Severity.WARNING,
                             0,
-                            "the failover of a virtual machine without a fence device takes two to three minutes")
+                            "HA does not recover the services of a virtual machine without a fence device")
                     .because("without a fence device: " + TextFormatting.all(unfenced))
-                    .because(
-                            "if such a machine is paused for that long and then continues, its services run twice for a moment")
-                    .suggestFix(advice + '.');
+                    .because("such a machine may only be paused, so its services wait for 'ha-manager confirm-off'")
+                    .suggestFix(
+                            advice
+                                    + ". If the machines are never paused, run 'quorate ha-manager options --lease-in-vms 1' instead.");
         }
     }
 }

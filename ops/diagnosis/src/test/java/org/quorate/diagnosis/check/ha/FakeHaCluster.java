@@ -105,7 +105,7 @@ public final class FakeHaCluster {
                 "started",
                 running,
                 "",
-                new HaServiceDetails(List.of(after), "", "", 60, 1, List.of(), List.of(), false, List.of(), ""));
+                new HaServiceDetails(List.of(after), "", "", 60, 1, List.of(), List.of(), false, List.of(), "", ""));
     }
 
     /** Lets the first service, which must be {@link #WEB}, have failed on pvhp3 five seconds ago. */

@@ -16,7 +16,8 @@ class LocalDataCheckTest {
                 .set(
                         3,
                         FakePreflight.INSPECTION + "usage",
-                        new PreflightFacts.Usage(List.of("/var/lib/web"), List.of(), List.of(), List.of(), List.of()));
+                        new PreflightFacts.Usage(
+                                List.of("/var/lib/web"), List.of(), List.of(), List.of(), List.of(), false));
         assertThat(FakePreflight.forecast(cluster).readiness()).isEqualTo(Readiness.AT_RISK);
         assertThat(cluster.first(new LocalDataCheck(), Severity.WARNING).evidence())
                 .hasSize(2)

@@ -23,7 +23,7 @@ class ObservedUsageTest {
     private final FakeClusterFacts cluster = FakePreflight.ready()
             .all(
                     INSPECTION + "usage",
-                    new PreflightFacts.Usage(List.of(), List.of(), List.of(), List.of("/srv/web"), List.of()))
+                    new PreflightFacts.Usage(List.of(), List.of(), List.of(), List.of("/srv/web"), List.of(), false))
             .set(3, USAGE + "shared_data", List.of("/srv/web/db"))
             .set(3, USAGE + "ids", List.of("user 104", "group 200"));
 
@@ -147,6 +147,7 @@ class ObservedUsageTest {
         String line = WEB + " pvhp1\n";
         assertThat(stored(line + "vm:100 pvhp2\n")).isEmpty();
         cluster.set(1, HAS + "mounts", Map.of());
+        line += "local " + WEB + " pvhp3 pvhp1 0 on pvhp1, /srv is not mounted, unlike on pvhp3\n";
         assertThat(stored("")).isEqualTo(line);
         cluster.set(3, USAGE + "shared_data", List.of()).all(FakeHaCluster.STATE + "services/0/running", false);
         assertThat(stored(line)).isEqualTo(line);
@@ -169,5 +170,28 @@ class ObservedUsageTest {
     void proxmoxsMasterGetsNoList() {
         cluster.set(1, HAS + "mounts", Map.of()).all(FakeHaCluster.STATE + "master_is_quorate", false);
         assertThat(stored(WEB + " pvhp1\n")).isEmpty();
+    }
+
+    @Test
+    void localDataRulesOutEveryStandbyUntilItIsMarked() {
+        cluster.set(3, USAGE + "local_data", List.of("/var/lib/web"));
+        String stored = stored("");
+        assertThat(stored.lines())
+                .hasSize(2)
+                .allMatch(line -> line.startsWith("local " + WEB + " pvhp3 ") && line.contains("/var/lib/web"));
+        cluster.set(3, USAGE + "local_data", List.of()).set(3, USAGE + "unsettled", true);
+        assertThat(stored(stored)).as("while the unit starts").isEqualTo(stored);
+        cluster.set(3, USAGE + "unsettled", false);
+        assertThat(stored(stored)).isEmpty();
+    }
+
+    @Test
+    void aMountThatAppearsAfterTheLossEndsTheHold() {
+        cluster.set(1, HAS + "mounts", Map.of());
+        String stored = stored("");
+        cluster.set(3, "/preflight", null);
+        assertThat(stored(stored)).contains("local ");
+        cluster.set(1, HAS + "mounts", Map.of("/srv", "/export/a"));
+        assertThat(stored(stored)).doesNotContain("local ");
     }
 }

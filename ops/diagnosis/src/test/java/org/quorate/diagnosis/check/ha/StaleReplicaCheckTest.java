@@ -13,6 +13,8 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.preflight.Preflight;
 import org.quorate.diagnosis.preflight.Readiness;
+import org.quorate.diagnosis.preflight.StandbyObjections;
+import org.quorate.ha.status.Objections;
 
 class StaleReplicaCheckTest {
     private final FakeClusterFacts cluster = FakePreflight.withServices(List.of("vm:100", "vm:101"));
@@ -22,7 +24,11 @@ class StaleReplicaCheckTest {
                 node,
                 "/preflight/services/" + guest + "/replicas",
                 List.of(new PreflightFacts.Replica(
-                        "tank:vm-10" + guest + "-disk-0", FakeClusterFacts.NOW - 60_000 * ageMinutes, risk, doubt)));
+                        "tank:vm-10" + guest + "-disk-0",
+                        FakeClusterFacts.NOW - 60_000 * ageMinutes,
+                        FakeClusterFacts.NOW - 60_000 * (ageMinutes - 15),
+                        risk,
+                        doubt)));
     }
 
     private void assertThatAPlannedMoveIsPossible() {
@@ -77,5 +83,52 @@ class StaleReplicaCheckTest {
                 .endsWith("does not examine replicas");
         assertThat(forecast(cluster).readiness()).isEqualTo(Readiness.UNKNOWN);
         assertThatAPlannedMoveIsPossible();
+    }
+
+    /** Returns what the master is told about the replica of vm:100 on pvhp1. */
+    private Objections.Copy told(String former) {
+        return StandbyObjections.after(Objections.parse(former), cluster.facts())
+                .flatMap(all -> all.copyOn("pvhp1", "vm:100", "pvhp3"))
+                .orElseThrow();
+    }
+
+    @Test
+    void onlyAReplicaThatIsMissingOrLongOverdueHoldsARecovery() {
+        replica(1, 0, 45, "is overdue", "");
+        assertThat(told(""))
+                .isEqualTo(new Objections.Copy(true, "pvhp3", "pvhp1", FakeClusterFacts.NOW / 1000 - 45 * 60, ""));
+        replica(1, 0, 180, "", "may be overdue");
+        assertThat(told("").fault()).isEmpty();
+        replica(1, 0, 180, "is overdue", "");
+        assertThat(told("").fault())
+                .isEqualTo("on pvhp1, the replica of tank:vm-100-disk-0 is 3 h old, and is overdue");
+        cluster.set(1, INSPECTION + "replicas", List.of(new PreflightFacts.Replica("tank:a", 0, 0, "is missing", "")));
+        assertThat(told("").fault()).endsWith("is missing");
+        cluster.set(
+                1, INSPECTION + "replicas", List.of(new PreflightFacts.Replica("tank:a", 1000, 0, "is overdue", "")));
+        assertThat(told("").fault())
+                .as("if the standby does not say since when")
+                .isEmpty();
+    }
+
+    @Test
+    void aFaultEndsWithItsRepairButNotWithAFailedInspection() {
+        String former = "replica vm:100 pvhp3 pvhp1 1 it is old\n";
+        replica(1, 0, 7, "", "");
+        assertThat(told(former).fault()).isEmpty();
+        cluster.set(1, "/preflight", null);
+        assertThat(told(former).fault()).isEqualTo("it is old");
+    }
+
+    @Test
+    void theTimeSinceTheNodeDiedMakesNoReplicaOverdue() {
+        replica(1, 0, 180, "is overdue", "")
+                .all(FakeHaCluster.PVHP3 + "lrm_ms", FakeClusterFacts.NOW - 170 * 60_000)
+                .all(FakeHaCluster.PVHP3 + "state", "fence")
+                .out(3)
+                .silent(3);
+        assertThat(told("").fault()).isEmpty();
+        replica(1, 0, 300, "is overdue", "");
+        assertThat(told("").fault()).endsWith("is overdue");
     }
 }

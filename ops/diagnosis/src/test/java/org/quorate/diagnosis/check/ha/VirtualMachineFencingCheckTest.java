@@ -19,10 +19,10 @@ class VirtualMachineFencingCheckTest {
     }
 
     @Test
-    void withoutAFenceDeviceItIsSlow() {
+    void withoutAFenceDeviceItsServicesWouldWait() {
         FakeClusterFacts cluster =
                 leased().all(PVHP3 + "guard/virtual_machine", true).all(PVHP3 + "guard/obstacle", "virtual_machine");
-        assertThat(cluster.first(new VirtualMachineFencingCheck(), Severity.NOTE)
+        assertThat(cluster.first(new VirtualMachineFencingCheck(), Severity.WARNING)
                         .evidence())
                 .contains("without a fence device: pvhp3 (node 3)");
         assertSilent(cluster.all(PVHP3 + "guard/fence_device", true).all(PVHP3 + "guard/obstacle", "none"));
@@ -34,15 +34,15 @@ class VirtualMachineFencingCheckTest {
         assertThat(leased().all("/ha/devices", devices)
                         .first(new VirtualMachineFencingCheck(), Severity.NOTE)
                         .evidence())
-                .contains("it says the same of a suspended one, for pvhp3");
+                .contains("it may say the same of a suspended machine, for pvhp3");
     }
 
     @Test
-    void aLeaseThatTrustsItsWatchdogIsUnsafeEvenWithAFenceDevice() {
+    void theWordThatNoMachineIsPausedIsNotedEvenWithAFenceDevice() {
         FakeClusterFacts cluster = leased().all(PVHP3 + "guard/virtual_machine", true)
                 .all(PVHP3 + "guard/fence_device", true)
                 .all(STATE + "leases/in_virtual_machines", true);
-        assertThat(cluster.first(new VirtualMachineFencingCheck(), Severity.WARNING)
+        assertThat(cluster.first(new VirtualMachineFencingCheck(), Severity.NOTE)
                         .advice())
                 .contains("--lease-in-vms 0");
     }

@@ -1,0 +1,36 @@
+package org.quorate.management.ha;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.quorate.ha.daemons.linux.GuardFrames;
+import org.quorate.ha.daemons.linux.SocketGuardLink;
+import org.quorate.ha.lease.GuardRequest;
+import org.quorate.host.StandardPaths;
+import org.quorate.management.host.ManagedHost;
+
+/** Asks this machine and its guard. A guard that does not answer knows of no peer. */
+record NodeGuard(ManagedHost machine) implements HaHost.Guard {
+    /** Only the innermost layer counts, as for the manager. */
+    @Override
+    public boolean isInVirtualMachine() {
+        try {
+            return machine.files().exists(StandardPaths.SYSTEMD_MARKER)
+                    && machine.programs().succeeds("systemd-detect-virt", "--quiet")
+                    && !machine.programs().succeeds("systemd-detect-virt", "--quiet", "--container");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public boolean hears(int nodeId) {
+        try (SocketGuardLink guard = new SocketGuardLink(GuardFrames.SOCKET, _ -> {})) {
+            return machine.files().exists(GuardFrames.SOCKET)
+                    && guard.send(new GuardRequest.Query())
+                            .filter(status -> status.heard().contains(nodeId))
+                            .isPresent();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
