@@ -10,6 +10,9 @@ import org.quorate.management.host.ManagedHost;
 
 /** Asks this machine and its guard. A guard that does not answer knows of no peer. */
 record NodeGuard(ManagedHost machine) implements HaHost.Guard {
+    /** A peer that has just been switched off counts as heard for another two seconds. */
+    private static final int FADING_SECONDS = 3;
+
     /** Only the innermost layer counts, as for the manager. */
     @Override
     public boolean isInVirtualMachine() {
@@ -26,9 +29,12 @@ record NodeGuard(ManagedHost machine) implements HaHost.Guard {
     public boolean hears(int nodeId) {
         try (SocketGuardLink guard = new SocketGuardLink(GuardFrames.SOCKET, _ -> {})) {
             return machine.files().exists(GuardFrames.SOCKET)
-                    && guard.send(new GuardRequest.Query())
-                            .filter(status -> status.heard().contains(nodeId))
-                            .isPresent();
+                    && !machine.time()
+                            .waitUntil(
+                                    FADING_SECONDS,
+                                    () -> guard.send(new GuardRequest.Query())
+                                            .filter(status -> status.heard().contains(nodeId))
+                                            .isEmpty());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
