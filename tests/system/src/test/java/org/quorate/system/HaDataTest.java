@@ -103,14 +103,18 @@ class HaDataTest extends HaLeaseTestBase {
         one.bootAgain();
         awaitStarted(SERVICES, List.of(one));
         one.await("[ $(redis-cli get key) = value ]");
+        // Radicale touches its files only for a client, and its data must stay known until then.
+        Deadline.in(Duration.ofSeconds(35)).elapse();
+        two.run("ha-manager preflight; sleep 20");
         two.output("[ $(grep -c '^local systemd:' /etc/pve/ha/objections) = 20 ]");
+        one.await(call("store"));
     }
 
     @Test
     @MachineTestStep(from = "tenServers", to = "sharedData")
     @Order(1)
     void allTenGetAnObjectionOnALocalDiskAndNoneOnSharedStorage() {
-        String forecast = awaitObjection("it would lack the data");
+        String forecast = awaitObjection("it keeps in /var/lib/radicale");
         note(forecast);
         DIRECTORIES
                 .values()

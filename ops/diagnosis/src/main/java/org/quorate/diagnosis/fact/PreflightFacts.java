@@ -97,7 +97,7 @@ public record PreflightFacts(
      * @param ids the numeric ids of its processes, as in {@code user 104} and {@code group 110}
      * @param names the shared paths and the IPv4 addresses of this node's subnets that its commands and its configuration mention here
      * @param provided the mount points and addresses that its start and its start order bring along
-     * @param unsettled whether it has no process, or has only just started, so that it may have data which it does not show yet
+     * @param unsettled whether it is down, has just started, or has not touched its state since, and so may not show its data
      */
     public record Usage(
             List<String> localData,

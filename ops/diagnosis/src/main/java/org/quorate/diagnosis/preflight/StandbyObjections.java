@@ -82,7 +82,8 @@ public final class StandbyObjections {
             return known.filter(copy -> forecast.mountsOf(node).stream()
                     .noneMatch(point -> copy.fault().contains(' ' + point + UsageComparison.UNMOUNTED)));
         }
-        // The master learns of a crash only later. A unit that is down or starts shows no data, which is no repair.
+        // The master learns of a crash only later. A unit that is down, starts or idles shows no data, which is no
+        // repair.
         boolean isConclusive = forecast.hasInspected(node, service)
                 && forecast.inspection(service.node(), service.id())
                         .map(PreflightFacts.Service::usage)

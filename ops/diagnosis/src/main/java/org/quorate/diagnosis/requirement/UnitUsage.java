@@ -37,10 +37,13 @@ record UnitUsage(Inspection inspection) {
         DataDirectories.Usage usage = inspection.machine.data.usedBy(running);
         inspection.localData = usage.local();
         inspection.sharedData = usage.shared();
-        inspection.isUnsettled = usage.shared().isEmpty()
-                && running.stream()
-                        .noneMatch(unit -> !unit.pids().isEmpty()
-                                && unit.started().plus(SETTLING).isBefore(Instant.now()));
+        boolean hasRun = running.stream()
+                .anyMatch(unit ->
+                        !unit.pids().isEmpty() && unit.started().plus(SETTLING).isBefore(Instant.now()));
+        // The state on the local disk may be left from before a move to the shared storage that the configuration
+        // names.
+        boolean isIdle = usage.isIdle() && inspection.names.stream().noneMatch(name -> name.startsWith("/"));
+        inspection.isUnsettled = usage.shared().isEmpty() && (!hasRun || isIdle);
         for (ObservedProcess process : usage.processes()) {
             inspection.ids.add("user " + Integer.toUnsignedString(process.uid()));
             process.groups().forEach(gid -> inspection.ids.add("group " + gid));

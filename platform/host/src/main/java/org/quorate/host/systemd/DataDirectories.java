@@ -67,8 +67,9 @@ public final class DataDirectories {
      *
      * @param local the directories on this machine's own disks that hold their data; at most 5
      * @param shared the directories on other storage in which they write; at most 5
+     * @param isIdle whether they show no local data only because they have not touched their unmarked state since their start
      */
-    public record Usage(List<ObservedProcess> processes, List<String> local, List<String> shared) {}
+    public record Usage(List<ObservedProcess> processes, List<String> local, List<String> shared, boolean isIdle) {}
 
     private record Entry(String path, int owner, BasicFileAttributes attributes) {}
 
@@ -100,19 +101,26 @@ public final class DataDirectories {
         List<ObservedProcess> all = new ArrayList<>();
         SortedSet<String> local = new TreeSet<>();
         SortedSet<String> shared = new TreeSet<>();
+        Set<String> untouched = new TreeSet<>();
         for (RunningUnit unit : units) {
             List<ObservedProcess> processes = new ArrayList<>();
             for (String pid : unit.pids().stream().limit(MAX_PROCESSES).toList()) {
                 ObservedProcess.of(root.resolve("proc/" + pid), mounts).ifPresent(processes::add);
             }
             all.addAll(processes);
-            observe(unit, processes, local, shared);
+            observe(unit, processes, local, shared, untouched);
         }
+        boolean isIdle = local.isEmpty() && !untouched.stream().allMatch(this::isMarked);
         local.removeIf(this::isMarked);
-        return new Usage(all, outermost(local), outermost(shared));
+        return new Usage(all, outermost(local), outermost(shared), isIdle);
     }
 
-    private void observe(RunningUnit unit, List<ObservedProcess> processes, Set<String> local, Set<String> shared)
+    private void observe(
+            RunningUnit unit,
+            List<ObservedProcess> processes,
+            Set<String> local,
+            Set<String> shared,
+            Set<String> untouched)
             throws IOException {
         for (String file : data(processes.stream().flatMap(each -> each.written().stream()))) {
             if (isShared(file)) {
@@ -147,18 +155,20 @@ public final class DataDirectories {
             // A server that has just been restarted has only read its state. Elsewhere, it may read its own code.
             boolean isState = candidate.startsWith("/var/lib/");
             Instant since = isState && current.contains(candidate) ? Instant.MIN : unit.started();
-            if (!COMMON.matcher(candidate).matches()
-                    && isPlain(candidate)
-                    && entries(candidate, Integer.MAX_VALUE).stream()
-                            .filter(each -> hasContent(each)
-                                    && (users.contains(each.owner()) || candidate.startsWith(DYNAMIC_STATE)))
-                            .map(Entry::attributes)
-                            .anyMatch(file -> file.lastModifiedTime()
-                                            .toInstant()
-                                            .isAfter(since)
-                                    || (isState
-                                            && file.lastAccessTime().toInstant().isAfter(since)))) {
+            if (COMMON.matcher(candidate).matches() || !isPlain(candidate)) {
+                continue;
+            }
+            List<BasicFileAttributes> files = entries(candidate, Integer.MAX_VALUE).stream()
+                    .filter(each ->
+                            hasContent(each) && (users.contains(each.owner()) || candidate.startsWith(DYNAMIC_STATE)))
+                    .map(Entry::attributes)
+                    .toList();
+            if (files.stream()
+                    .anyMatch(file -> file.lastModifiedTime().toInstant().isAfter(since)
+                            || (isState && file.lastAccessTime().toInstant().isAfter(since)))) {
                 local.add(candidate);
+            } else if (isState && !files.isEmpty()) {
+                untouched.add(candidate);
             }
         }
     }

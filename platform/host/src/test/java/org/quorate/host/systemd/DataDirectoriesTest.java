@@ -182,4 +182,13 @@ class DataDirectoriesTest {
         runsAs(61_234);
         assertThat(usage().local()).containsExactly("/var/lib/private/app");
     }
+
+    @Test
+    void stateThatARestartedServerHasNotTouchedYetIsNotGoneUntilItIsMarked() throws IOException {
+        assertThat(usage().isIdle()).isFalse();
+        data("/var/lib/app/sub/dump", -9, -9);
+        assertThat(usage().isIdle()).isTrue();
+        write("/var/lib/app/" + DataDirectories.MARKER, "");
+        assertThat(usage().isIdle()).isFalse();
+    }
 }
