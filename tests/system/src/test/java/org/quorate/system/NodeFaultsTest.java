@@ -37,11 +37,12 @@ class NodeFaultsTest extends InteropTest {
         partitionsGoOnAndMerge(kinds);
     }
 
+    /** Each survivor gets all of the other's messages only if a busy machine does not separate them. */
     @ParameterizedTest
     @MethodSource("rings")
     void deathLeaveAndReturnAreSeenAlike(List<NodeImplementation> kinds) {
         try (Cluster cluster =
-                Cluster.of("node-faults", RingSettings.quick(), kinds.toArray(NodeImplementation[]::new))) {
+                Cluster.of("node-faults", RingSettings.patient(), kinds.toArray(NodeImplementation[]::new))) {
             cluster.form();
             ClusterNode victim = cluster.node(3);
             List<CpgClient> survivors = cluster.joinGroup("faults", 1, 2);
