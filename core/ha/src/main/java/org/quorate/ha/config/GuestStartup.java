@@ -15,6 +15,9 @@ public record GuestStartup(int order, int upSeconds, OptionalInt downSeconds) {
     /** With many orders, an equal share of a shutdown would kill guests that stop when they are asked. */
     public static final long LEAST_STOP_MILLIS = 15_000;
 
+    /** How long a forced stop may take. A guest with a lock refuses even that, and must not hold the next order up. */
+    public static final long FORCE_MILLIS = 5000;
+
     private static final int LAST = Integer.MAX_VALUE;
 
     /** Reads a guest's file. A part that is malformed counts as missing, and the sections of snapshots do not count. */

@@ -27,9 +27,6 @@ import org.quorate.ha.status.ServiceState;
 final class GuestOrder {
     private static final int USUAL_STOP_SECONDS = 60;
 
-    /** How long a forced stop may take, and its report to the other nodes. */
-    private static final long FORCE_MILLIS = 5000;
-
     /** Where a guest is, and what the master wants of it. A guest waits, and is waited for, only until the deadline after a change. */
     private record Placement(String node, ServiceState state, boolean isNodePresent) {}
 
@@ -171,6 +168,11 @@ final class GuestOrder {
         return stopsOnAllNodes;
     }
 
+    /** Returns whether the job stops a guest within its share of a shutdown of the cluster, and so must end by force. */
+    boolean hasShare(Job job) {
+        return stopsOnAllNodes && job.uid().isEmpty() && !ServiceIds.isHostService(job.sid());
+    }
+
     /** Returns whether the job is the stop of a guest for a shutdown. Its result is then reported under the id of the guest. */
     boolean isOrderedStop(Job job) {
         return job.uid().isEmpty() && stopsWaitUntil != Long.MIN_VALUE && guests.containsKey(job.sid());
@@ -191,7 +193,9 @@ final class GuestOrder {
                 / Math.max(1, ordersUpTo(Integer.MAX_VALUE));
         if (stopsOnAllNodes
                 && stopsEndAt - now()
-                        <= Math.max(ownMillis - FORCE_MILLIS, GuestStartup.LEAST_STOP_MILLIS + FORCE_MILLIS)) {
+                        <= Math.max(
+                                ownMillis - GuestStartup.FORCE_MILLIS,
+                                GuestStartup.LEAST_STOP_MILLIS + GuestStartup.FORCE_MILLIS)) {
             return false;
         }
         return guests.entrySet().stream().anyMatch(other -> {
@@ -207,7 +211,7 @@ final class GuestOrder {
     Job withTimeout(Job job) {
         GuestStartup startup = isOrderedStop(job) ? startupOf(job.sid()) : GuestStartup.parse("");
         OptionalInt seconds = startup.downSeconds();
-        if (stopsOnAllNodes && job.uid().isEmpty() && !ServiceIds.isHostService(job.sid())) {
+        if (hasShare(job)) {
             seconds = OptionalInt.of(startup.stopSeconds(
                     USUAL_STOP_SECONDS, stopsEndAt - now(), Math.max(1, ordersUpTo(startup.order()))));
         }

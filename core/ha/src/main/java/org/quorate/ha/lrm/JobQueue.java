@@ -319,8 +319,7 @@ final class JobQueue {
                 slot.findings);
         Job job = guestOrder.withTimeout(slot.job);
         // Proxmox VE forces a VM at the timeout by itself, but only gives a container up.
-        boolean forces =
-                guestOrder.isClusterShuttingDown() && job.uid().isEmpty() && !ServiceIds.isHostService(job.sid());
+        boolean forces = guestOrder.hasShare(job);
         slot.outcome = workers.begin(() -> {
             int result = agent.execute(job, resource, context);
             return forces && result != JobResult.SUCCESS

@@ -23,9 +23,6 @@ final class GuestShutdown {
     /** What pve-guests gives a guest without {@code down}. */
     private static final int USUAL_SECONDS = 180;
 
-    /** How long a forced stop may take. A guest with a lock refuses even that, and must not hold the next order up. */
-    private static final long FORCE_MILLIS = 5000;
-
     /** A backup that is being cancelled still has its lock for a moment. */
     private static final long RETRY_MILLIS = 2000;
 
@@ -58,7 +55,7 @@ final class GuestShutdown {
                 order = orders.last();
                 turnBeganMillis = now;
             }
-            long millis = endMillis - turnBeganMillis - FORCE_MILLIS;
+            long millis = endMillis - turnBeganMillis - GuestStartup.FORCE_MILLIS;
             // If no time is left for another turn, the order matters less than that each guest is asked.
             boolean isLastTurn = millis < 2 * GuestStartup.LEAST_STOP_MILLIS;
             List<String> turn = running.stream()
@@ -69,7 +66,7 @@ final class GuestShutdown {
                 long forcedAt = turnBeganMillis
                         + 1000L * startupOf(sid).stopSeconds(USUAL_SECONDS, millis, isLastTurn ? 1 : orders.size());
                 stop(sid, (int) Math.max(0, Math.ceilDiv(forcedAt - now, 1000)), now);
-                isAwaited |= now < forcedAt + FORCE_MILLIS;
+                isAwaited |= now < forcedAt + GuestStartup.FORCE_MILLIS;
             }
             if (isAwaited) {
                 return false;

@@ -3,6 +3,7 @@ package org.quorate.management.ha;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.quorate.ha.daemons.linux.GuardFrames;
+import org.quorate.ha.daemons.linux.LinuxMachine;
 import org.quorate.ha.daemons.linux.SocketGuardLink;
 import org.quorate.ha.lease.GuardRequest;
 import org.quorate.host.StandardPaths;
@@ -13,13 +14,11 @@ record NodeGuard(ManagedHost machine) implements HaHost.Guard {
     /** A peer that has just been switched off counts as heard for another two seconds. */
     private static final int FADING_SECONDS = 3;
 
-    /** Only the innermost layer counts, as for the manager. */
+    /** The manager of this node logs it if the detection fails. */
     @Override
     public boolean isInVirtualMachine() {
         try {
-            return machine.files().exists(StandardPaths.SYSTEMD_MARKER)
-                    && machine.programs().succeeds("systemd-detect-virt", "--quiet")
-                    && !machine.programs().succeeds("systemd-detect-virt", "--quiet", "--container");
+            return machine.files().exists(StandardPaths.SYSTEMD_MARKER) && LinuxMachine.detectHypervisor(_ -> {});
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -62,7 +62,6 @@ record CephNode(ManagedHost host) {
         for (String type : List.of("osd", "mon", "mds")) {
             refusalToStop(type, ids(daemons, type)).ifPresent(refusals::add);
         }
-
         return refusals;
     }
 

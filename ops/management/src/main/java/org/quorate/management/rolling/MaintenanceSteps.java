@@ -75,11 +75,11 @@ final class MaintenanceSteps {
         if (held.isPresent()) {
             return held.get();
         }
-        if (!state.position().ownsMaintenance() && !state.details().leftAway().containsKey(node)) {
-            // This comes before the first move, and stays if a failed drain is repeated.
-            state = state.with(state.details().withLeftAway(node, ha.displacedFrom(node)));
-        }
         if (!state.position().ownsMaintenance()) {
+            if (!state.details().leftAway().containsKey(node)) {
+                // This comes before the first move, and stays if a failed drain is repeated.
+                state = state.with(state.details().withLeftAway(node, ha.displacedFrom(node)));
+            }
             NodeActivity activity = NodeActivity.of(host, node);
             return checks.effects().movesServices(node, activity, ha)
                     ? state.owningMaintenance(true)

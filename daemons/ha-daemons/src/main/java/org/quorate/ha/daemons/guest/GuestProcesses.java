@@ -10,7 +10,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import org.quorate.host.LxcContainers;
 import org.quorate.host.ProcStat;
 
@@ -43,11 +42,10 @@ final class GuestProcesses {
 
     /** Returns whether a task in Proxmox's list still runs, and may work on the guest. Unlike {@link #tasks}, this reads few files. */
     boolean hasListedTask(String id) throws IOException {
-        for (MatchResult upid :
-                GuestTasks.LISTED.matcher(readIfPresent(activeTasks)).results().toList()) {
-            if (ProxmoxTask.parse(upid.group()).mayHold(id, "")
-                    && ProcStat.read(proc.resolve(Long.toString(Long.parseLong(upid.group(1), 16))))
-                            .filter(stat -> stat.startTicks() == Long.parseLong(upid.group(2), 16) && !stat.hasExited())
+        for (GuestTasks.Listed listed : GuestTasks.listed(readIfPresent(activeTasks))) {
+            if (listed.task().mayHold(id, "")
+                    && ProcStat.read(proc.resolve(Long.toString(listed.pid())))
+                            .filter(stat -> stat.startTicks() == listed.startTicks() && !stat.hasExited())
                             .isPresent()) {
                 return true;
             }

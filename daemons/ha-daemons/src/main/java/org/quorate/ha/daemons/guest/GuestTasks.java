@@ -16,7 +16,7 @@ final class GuestTasks {
     private static final String TITLE = "task UPID:";
 
     /** A line of the list of tasks. The groups are the id of its process and that process's start time. */
-    static final Pattern LISTED = Pattern.compile("UPID:[^:]+:(\\p{XDigit}{1,15}):(\\p{XDigit}{1,15}):\\S*");
+    private static final Pattern LISTED = Pattern.compile("UPID:[^:]+:(\\p{XDigit}{1,15}):(\\p{XDigit}{1,15}):\\S*");
 
     /** The commands of a replication. The group is the id of the guest, from the name of a volume or of a job. */
     private static final List<Pattern> RECEIVERS = List.of(
@@ -25,6 +25,9 @@ final class GuestTasks {
 
     private static final List<Pattern> SENDERS =
             List.of(Pattern.compile("(?:pvesm export|zfs send) .*?\\b(?:vm|subvol)-([0-9]+)-"));
+
+    /** A task of Proxmox's list, and the process that ran it when it was listed. */
+    record Listed(ProxmoxTask task, long pid, long startTicks) {}
 
     private final List<HostProcess> processes;
     private final Map<HostProcess, ProxmoxTask> tasks = new HashMap<>();
@@ -36,19 +39,26 @@ final class GuestTasks {
      */
     GuestTasks(List<HostProcess> processes, String activeList) {
         this.processes = processes;
-        Map<List<Long>, String> listed = new HashMap<>();
-        LISTED.matcher(activeList)
-                .results()
-                .forEach(upid -> listed.put(
-                        List.of(Long.parseLong(upid.group(1), 16), Long.parseLong(upid.group(2), 16)), upid.group()));
+        Map<List<Long>, ProxmoxTask> listed = new HashMap<>();
+        listed(activeList).forEach(line -> listed.put(List.of(line.pid(), line.startTicks()), line.task()));
         for (HostProcess process : processes) {
-            String upid = listed.get(List.of(process.pid(), process.startTicks()));
-            if (upid != null) {
-                tasks.put(process, ProxmoxTask.parse(upid));
+            ProxmoxTask task = listed.get(List.of(process.pid(), process.startTicks()));
+            if (task != null) {
+                tasks.put(process, task);
             } else if (process.isPrivileged() && process.command().startsWith(TITLE)) {
                 tasks.put(process, ProxmoxTask.parse(process.command()));
             }
         }
+    }
+
+    static List<Listed> listed(String activeList) {
+        return LISTED.matcher(activeList)
+                .results()
+                .map(upid -> new Listed(
+                        ProxmoxTask.parse(upid.group()),
+                        Long.parseLong(upid.group(1), 16),
+                        Long.parseLong(upid.group(2), 16)))
+                .toList();
     }
 
     boolean has(Predicate<ProxmoxTask> condition) {

@@ -179,8 +179,8 @@ public final class LinuxMachine implements Machine {
         }
     }
 
-    /** In doubt the machine is virtual, because that rules out leases, which is the safe side. */
-    private static boolean detectHypervisor(Consumer<String> warnings) {
+    /** Returns whether this machine is virtual. In doubt it is, because that rules out leases, which is the safe side. */
+    public static boolean detectHypervisor(Consumer<String> warnings) {
         try {
             Subprocess.ProcessResult result = Subprocess.run(
                     Subprocess.builder(List.of("systemd-detect-virt")), new byte[0], Systemctl.ANSWER_TIME);

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.check.ha;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -38,8 +40,8 @@ public final class NoRecoveryNodeCheck extends HealthCheck {
     private static void examine(DoctorCheckContext exam, HaOverview ha) {
         // With a recovery node, a service leaves this state in the round in which it enters it.
         Map<Boolean, List<HaClusterState.Service>> byHold = ha.state().in(ServiceState.RECOVERY).stream()
-                .collect(Collectors.groupingBy(service -> !service.hold().isEmpty()));
-        byHold.getOrDefault(true, List.of()).stream()
+                .collect(Collectors.partitioningBy(service -> !service.hold().isEmpty()));
+        requireNonNull(byHold.get(true)).stream()
                 .collect(Collectors.groupingBy(HaClusterState.Service::node))
                 .forEach((node, held) -> exam.report(
                                 Severity.FAILURE,
@@ -53,7 +55,7 @@ public final class NoRecoveryNodeCheck extends HealthCheck {
                         .suggestFix(
                                 "Bring the node back. To start a service without what it has written there, run 'quorate ha-manager accept-stale "
                                         + HaFixCommands.word(held.getFirst()) + "', or the same with its id."));
-        List<HaClusterState.Service> stranded = byHold.getOrDefault(false, List.of());
+        List<HaClusterState.Service> stranded = requireNonNull(byHold.get(false));
         if (!stranded.isEmpty()) {
             List<String> limits = HaServiceVerification.limits(ha, stranded.getFirst());
             exam.report(

@@ -45,16 +45,14 @@ public final class VirtualMachineFencingCheck extends HealthCheck {
         }
         // With two_node no watchdog is trusted, and QR-HA-008 asks for the fence devices.
         List<HaClusterState.Node> machines = ha.membersWithGuard(guard -> guard.virtualMachine() && !leases.twoNode());
-        List<String> trusted = machines.stream()
-                .filter(_ -> leases.inVirtualMachines())
-                .map(node -> ha.title(node.name()))
-                .toList();
         List<String> unfenced = machines.stream()
                 .filter(node -> !node.hasGuard(HaGuardFacts::fenceDevice))
                 .map(node -> ha.title(node.name()))
                 .toList();
         String advice = "Give each virtual machine a fence device with 'quorate ha-manager fence-device set NODE'";
-        if (!trusted.isEmpty()) {
+        if (leases.inVirtualMachines() && !machines.isEmpty()) {
+            List<String> trusted =
+                    machines.stream().map(node -> ha.title(node.name())).toList();
             exam.report(Severity.NOTE, 0, "HA services can run twice if a virtual machine is paused")
                     .because("lease-in-vms is set, and applies to " + TextFormatting.all(trusted))
                     .because("a pause of " + leases.failoverSeconds()
