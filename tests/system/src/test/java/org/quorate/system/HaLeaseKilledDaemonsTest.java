@@ -24,11 +24,22 @@ class HaLeaseKilledDaemonsTest extends HaLeaseTestBase {
     private record Fault(BootedMachine machine, String unit) {}
 
     @Test
-    @MachineTestStep(from = "fiveServices")
+    @MachineTestStep(from = "fiveUnits")
     void servicesRunOnWhereDaemonsAreKilled() {
+        assertVirtualMachinesGetNoService();
+        addServices();
         BootedMachine master = master();
         assertServicesRunOn(
                 List.of(new Fault(busiestFollower(), COROSYNC), new Fault(master, MANAGER), new Fault(master, PMXCFS)));
+    }
+
+    /** A stand-in makes the machine virtual. No manager has reported yet, so the other nodes count as being like it. */
+    private void assertVirtualMachinesGetNoService() {
+        String program = "/usr/local/bin/systemd-detect-virt";
+        one.output("printf '#!/bin/sh\\necho kvm\\n' >" + program + " && chmod +x " + program);
+        assertThat(one.output("! ha-manager add systemd:" + UNITS.getFirst() + " 2>&1"))
+                .contains("these virtual machines", "--lease-in-vms 1");
+        one.output("rm " + program);
     }
 
     /** Keeps the daemons down, and brings them back. No machine may be reset, and no service may be interrupted. */
@@ -51,6 +62,7 @@ class HaLeaseKilledDaemonsTest extends HaLeaseTestBase {
         assertThat(healthy.output(
                         "! ha-manager confirm-off " + faults.getFirst().machine() + " 2>&1"))
                 .contains("the guard of node", "answers");
+        assertThat(healthy.output("! pvecm expected 2 --others-are-off 2>&1")).contains("the guard of node", "answers");
         // This also starts a daemon that has exited because of the outage, as systemd would have done.
         faults.forEach(fault -> fault.machine().output("systemctl start " + fault.unit()));
         assertOneCluster(one, two, three);
