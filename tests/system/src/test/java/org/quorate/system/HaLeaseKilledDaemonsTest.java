@@ -35,11 +35,12 @@ class HaLeaseKilledDaemonsTest extends HaLeaseTestBase {
 
     /** A stand-in makes the machine virtual. No manager has reported yet, so the other nodes count as being like it. */
     private void assertVirtualMachinesGetNoService() {
-        String program = "/usr/local/bin/systemd-detect-virt";
-        one.output("printf '#!/bin/sh\\necho kvm\\n' >" + program + " && chmod +x " + program);
+        String program = "/usr/bin/systemd-detect-virt";
+        one.output("printf '#!/bin/sh\\necho kvm\\n' >/root/kvm && chmod +x /root/kvm");
+        one.output("mount --bind /root/kvm " + program + " && ha-manager options --lease-in-vms 0");
         assertThat(one.output("! ha-manager add systemd:" + UNITS.getFirst() + " 2>&1"))
                 .contains("these virtual machines", "--lease-in-vms 1");
-        one.output("rm " + program);
+        one.output("umount " + program + " && ha-manager options " + DEFAULT_TIMES);
     }
 
     /** Keeps the daemons down, and brings them back. No machine may be reset, and no service may be interrupted. */
